@@ -18,7 +18,7 @@ use crate::{
     key::{SecretKey, ct_eq, sha256},
     limits::{BACKUP_PART_MAX_BYTES, SEAL_CHUNK_BYTES},
     phrase::Phrase,
-    seal::{Aad, Domain, OpenError, Padding, SEAL_OVERHEAD_BYTES, open, seal, seal_behind},
+    seal::{Aad, Domain, OpenError, Padding, SEAL_OVERHEAD_BYTES, open, seal, seal_with_prefix},
 };
 
 const MAGIC: &[u8; 8] = b"ALLODBAK";
@@ -37,7 +37,7 @@ pub const BACKUP_SEALED_MAX_BYTES: usize = BACKUP_PART_MAX_BYTES
 
 /// Whether a part is the last of its backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PartPlace {
+pub enum PartPosition {
     /// More parts follow.
     Inner,
     /// No part follows.
@@ -49,7 +49,7 @@ pub enum PartPlace {
 pub enum BackupError {
     /// The file does not start with the magic bytes of a backup.
     #[error("this is no backup")]
-    NoBackup,
+    NotABackup,
     /// The header is truncated, or does not match its hash.
     #[error("the backup is damaged")]
     Damaged,
@@ -65,7 +65,7 @@ pub enum BackupError {
 pub struct BackupSealer {
     key: SecretKey,
     id: [u8; 16],
-    next: u64,
+    next_index: u64,
 }
 
 impl BackupSealer {
@@ -85,17 +85,24 @@ impl BackupSealer {
         let mut header = [MAGIC.as_slice(), &VERSION.to_le_bytes(), &id, &sealed].concat();
         let hash = sha256(&[&header]);
         header.extend_from_slice(&hash);
-        (BackupSealer { key, id, next: 0 }, header)
+        (
+            BackupSealer {
+                key,
+                id,
+                next_index: 0,
+            },
+            header,
+        )
     }
 
     /// Seals the next part, and prefixes it with its length as a little-endian `u32`.
     ///
     /// # Panics
     /// If the plaintext is longer than [`BACKUP_PART_MAX_BYTES`].
-    pub fn part(
+    pub fn seal_part(
         &mut self,
         plaintext: &[u8],
-        position: PartPlace,
+        position: PartPosition,
         rng: &mut dyn CryptoRng,
     ) -> Vec<u8> {
         assert!(
@@ -104,9 +111,9 @@ impl BackupSealer {
             plaintext.len()
         );
 
-        let aad = part_aad(&self.id, self.next, position);
-        self.next += 1;
-        let mut part = seal_behind(
+        let aad = part_aad(&self.id, self.next_index, position);
+        self.next_index += 1;
+        let mut part = seal_with_prefix(
             &[0; 4],
             &self.key,
             Domain::Backup,
@@ -133,9 +140,9 @@ impl BackupHeader {
     ///
     /// # Errors
     /// [`BackupError`] if the file is not a backup, is damaged, or has a newer version.
-    pub fn read(bytes: &[u8]) -> Result<BackupHeader, BackupError> {
+    pub fn parse(bytes: &[u8]) -> Result<BackupHeader, BackupError> {
         if !bytes.starts_with(MAGIC) {
-            return Err(BackupError::NoBackup);
+            return Err(BackupError::NotABackup);
         }
 
         let bytes = bytes
@@ -175,7 +182,7 @@ impl BackupHeader {
         Ok(BackupOpener {
             key,
             id: self.id,
-            next: 0,
+            next_index: 0,
         })
     }
 }
@@ -184,7 +191,7 @@ impl BackupHeader {
 pub struct BackupOpener {
     key: SecretKey,
     id: [u8; 16],
-    next: u64,
+    next_index: u64,
 }
 
 impl BackupOpener {
@@ -192,19 +199,19 @@ impl BackupOpener {
     ///
     /// # Errors
     /// [`OpenError`] if the part was modified or is out of order.
-    pub fn part(
+    pub fn open_part(
         &mut self,
         sealed: &[u8],
-        position: PartPlace,
+        position: PartPosition,
     ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
         let plaintext = open(
             &self.key,
             Domain::Backup,
-            &part_aad(&self.id, self.next, position),
+            &part_aad(&self.id, self.next_index, position),
             sealed,
             Padding::None,
         )?;
-        self.next += 1;
+        self.next_index += 1;
         Ok(plaintext)
     }
 }
@@ -215,11 +222,11 @@ fn header_aad(id: &[u8; 16]) -> Vec<u8> {
     Aad::new(b"backup-header").id(id).finish()
 }
 
-fn part_aad(id: &[u8; 16], index: u64, position: PartPlace) -> Vec<u8> {
+fn part_aad(id: &[u8; 16], index: u64, position: PartPosition) -> Vec<u8> {
     Aad::new(b"backup-part")
         .id(id)
         .u64(index)
-        .u8(u8::from(position == PartPlace::Last))
+        .u8(u8::from(position == PartPosition::Last))
         .finish()
 }
 
@@ -238,7 +245,7 @@ mod tests {
         let (mut sealer, header) = BackupSealer::begin(phrase(1).backup_key(), &mut rng);
         let last = parts.len() - 1;
         let parts = parts.iter().enumerate().map(|(index, plaintext)| {
-            let part = sealer.part(plaintext, place(index, last), &mut rng);
+            let part = sealer.seal_part(plaintext, place(index, last), &mut rng);
             let (length, sealed) = part.split_first_chunk::<4>().unwrap();
             assert_eq!(u32::from_le_bytes(*length) as usize, sealed.len());
             sealed.to_vec()
@@ -246,21 +253,21 @@ mod tests {
         (header, parts.collect())
     }
 
-    fn place(index: usize, last: usize) -> PartPlace {
+    fn place(index: usize, last: usize) -> PartPosition {
         if index == last {
-            PartPlace::Last
+            PartPosition::Last
         } else {
-            PartPlace::Inner
+            PartPosition::Inner
         }
     }
 
     fn opened(header: &[u8], parts: &[Vec<u8>]) -> Result<Vec<Vec<u8>>, OpenError> {
-        let mut opener = BackupHeader::read(header).unwrap().open(&phrase(1))?;
+        let mut opener = BackupHeader::parse(header).unwrap().open(&phrase(1))?;
         let last = parts.len() - 1;
         parts
             .iter()
             .enumerate()
-            .map(|(at, part)| Ok(opener.part(part, place(at, last))?.to_vec()))
+            .map(|(at, part)| Ok(opener.open_part(part, place(at, last))?.to_vec()))
             .collect()
     }
 
@@ -313,25 +320,25 @@ mod tests {
             let mut changed = header.clone();
             changed[at] ^= 1;
             let expected = if at < MAGIC.len() {
-                BackupError::NoBackup
+                BackupError::NotABackup
             } else {
                 BackupError::Damaged
             };
-            assert_eq!(BackupHeader::read(&changed), Err(expected), "byte {at}");
+            assert_eq!(BackupHeader::parse(&changed), Err(expected), "byte {at}");
         }
         assert_eq!(
-            BackupHeader::read(&header[..BACKUP_HEADER_BYTES - 1]),
+            BackupHeader::parse(&header[..BACKUP_HEADER_BYTES - 1]),
             Err(BackupError::Damaged)
         );
-        assert_eq!(BackupHeader::read(b""), Err(BackupError::NoBackup));
+        assert_eq!(BackupHeader::parse(b""), Err(BackupError::NotABackup));
         assert!(
-            BackupHeader::read(&header)
+            BackupHeader::parse(&header)
                 .unwrap()
                 .open(&phrase(2))
                 .is_err()
         );
         assert!(
-            BackupHeader::read(&header)
+            BackupHeader::parse(&header)
                 .unwrap()
                 .open(&phrase(1))
                 .is_ok()
@@ -345,7 +352,7 @@ mod tests {
         let hash = sha256(&[&header[..UNHASHED_BYTES]]);
         header[UNHASHED_BYTES..].copy_from_slice(&hash);
         assert_eq!(
-            BackupHeader::read(&header),
+            BackupHeader::parse(&header),
             Err(BackupError::Newer { version: 9 })
         );
     }

@@ -34,7 +34,7 @@ impl ChainValue {
 
     /// Advances the ratchet. Returns the next value, and the body key and payload key of this log's
     /// entry `sequence`.
-    pub fn step(self, log_id: &[u8; 16], sequence: u64) -> (ChainValue, SecretKey, SecretKey) {
+    pub fn advance(self, log_id: &[u8; 16], sequence: u64) -> (ChainValue, SecretKey, SecretKey) {
         let mut okm = Zeroizing::new([0; 96]);
         let info: [&[u8]; 3] = [b"allod/chain/1", log_id, &sequence.to_le_bytes()];
         hkdf(&[0; 32], &[self.0.expose()], &info, okm.as_mut_slice());
@@ -65,8 +65,8 @@ mod tests {
         let mut theirs = ChainValue::from_bytes(*mine.to_bytes());
         let mut seen = Vec::new();
         for sequence in 0..100 {
-            let (next, body, payload) = mine.step(&LOG, sequence);
-            let (their_next, their_body, their_payload) = theirs.step(&LOG, sequence);
+            let (next, body, payload) = mine.advance(&LOG, sequence);
+            let (their_next, their_body, their_payload) = theirs.advance(&LOG, sequence);
             assert_eq!(
                 (body.expose(), payload.expose()),
                 (their_body.expose(), their_payload.expose())
@@ -84,7 +84,7 @@ mod tests {
     #[test]
     fn another_log_or_sequence_steps_elsewhere() {
         let keys = |log: &[u8; 16], sequence| {
-            let (next, body, payload) = ChainValue::from_bytes([7; 32]).step(log, sequence);
+            let (next, body, payload) = ChainValue::from_bytes([7; 32]).advance(log, sequence);
             [*next.to_bytes(), *body.expose(), *payload.expose()]
         };
         let here = keys(&LOG, 5);

@@ -1,7 +1,7 @@
 //! Our signing key and key-agreement key in one relationship (docs/PROTOCOL.md §3.2).
 //!
-//! Both are random and serve only this relationship, so two vendors cannot link us by them. Neither
-//! is ever converted into the other. Signatures include a domain separator and are verified
+//! Both are random and serve only this relationship, so two companies cannot link us by them.
+//! Neither is ever converted into the other. Signatures include a domain separator and are verified
 //! strictly, which refuses small-order keys, non-canonical signatures and points off the curve.
 
 use ed25519_dalek::{Signature, Signer, SigningKey, VerifyingKey};
@@ -50,7 +50,7 @@ impl SigningIdentity {
     /// # Panics
     /// If the domain is longer than 255 bytes.
     pub fn sign(&self, domain: &'static str, bytes: &[u8]) -> [u8; 64] {
-        self.0.sign(&signed_bytes(domain, bytes)).to_bytes()
+        self.0.sign(&with_domain_prefix(domain, bytes)).to_bytes()
     }
 }
 
@@ -91,10 +91,10 @@ impl VerifyKey {
         bytes: &[u8],
         signature: &[u8; 64],
     ) -> Result<(), BadSignature> {
-        self.verify_signed(&signed_bytes(domain, bytes), signature)
+        self.verify_raw(&with_domain_prefix(domain, bytes), signature)
     }
 
-    fn verify_signed(&self, signed: &[u8], signature: &[u8; 64]) -> Result<(), BadSignature> {
+    fn verify_raw(&self, signed: &[u8], signature: &[u8; 64]) -> Result<(), BadSignature> {
         VerifyingKey::from_bytes(&self.0)
             .and_then(|key| key.verify_strict(signed, &Signature::from_bytes(signature)))
             .map_err(|_| BadSignature)
@@ -147,7 +147,7 @@ pub(crate) fn is_contributory(public: &[u8; 32]) -> bool {
     x25519_dalek::x25519([1; 32], *public) != [0; 32]
 }
 
-fn signed_bytes(domain: &'static str, bytes: &[u8]) -> Vec<u8> {
+fn with_domain_prefix(domain: &'static str, bytes: &[u8]) -> Vec<u8> {
     let length =
         u8::try_from(domain.len()).expect("signature domains are short words in the source");
     [&[length], domain.as_bytes(), bytes].concat()
@@ -269,7 +269,7 @@ mod tests {
             let key = VerifyKey::from_bytes(group.key.pk.as_slice().try_into().unwrap());
             for test in group.tests {
                 let verified = <[u8; 64]>::try_from(test.sig.as_slice())
-                    .is_ok_and(|signature| key.verify_signed(&test.msg, &signature).is_ok());
+                    .is_ok_and(|signature| key.verify_raw(&test.msg, &signature).is_ok());
                 assert_eq!(verified, !test.result.must_fail(), "test {}", test.tc_id);
                 run += 1;
             }
@@ -328,7 +328,7 @@ mod tests {
         ));
         let key = VerifyKey::from_bytes(key.try_into().unwrap());
         assert_eq!(
-            key.verify_signed(&[0x72], &signature.try_into().unwrap()),
+            key.verify_raw(&[0x72], &signature.try_into().unwrap()),
             Ok(())
         );
 

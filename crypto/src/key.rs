@@ -20,27 +20,27 @@ pub struct SecretKey(Box<[u8; 32]>);
 impl SecretKey {
     /// Generates a fresh key.
     pub fn random(rng: &mut dyn CryptoRng) -> SecretKey {
-        let mut key = SecretKey::empty();
+        let mut key = SecretKey::zeroed();
         rng.fill_bytes(key.0.as_mut_slice());
         key
     }
 
     /// Wraps existing key bytes. The caller must wipe its own copy.
     pub fn from_bytes(mut bytes: [u8; 32]) -> SecretKey {
-        let mut key = SecretKey::empty();
+        let mut key = SecretKey::zeroed();
         key.0.copy_from_slice(&bytes);
         bytes.zeroize();
         key
     }
 
-    fn empty() -> SecretKey {
+    fn zeroed() -> SecretKey {
         SecretKey(Box::new([0; 32]))
     }
 
     /// Copies a key from a slice. `None` unless it has exactly 32 bytes.
     pub fn from_slice(bytes: &[u8]) -> Option<SecretKey> {
         let bytes: &[u8; 32] = bytes.try_into().ok()?;
-        let mut key = SecretKey::empty();
+        let mut key = SecretKey::zeroed();
         key.0.copy_from_slice(bytes);
         Some(key)
     }
@@ -52,7 +52,7 @@ impl SecretKey {
 
     /// Like [`SecretKey::derive`], with the concatenated parts as `info`.
     pub fn derive_parts(&self, info: &[&[u8]]) -> SecretKey {
-        SecretKey::extract(&NO_SALT, &[self.0.as_slice()], info)
+        SecretKey::from_hkdf(&NO_SALT, &[self.0.as_slice()], info)
     }
 
     /// Precomputes HKDF-Extract, for callers that derive many keys from this one.
@@ -60,7 +60,7 @@ impl SecretKey {
         let mut extract = HkdfExtract::<Sha256>::new(Some(&NO_SALT));
         extract.input_ikm(self.0.as_slice());
         let (mut prk, _) = extract.finalize();
-        let mut key = SecretKey::empty();
+        let mut key = SecretKey::zeroed();
         key.0.copy_from_slice(&prk);
         prk.as_mut_slice().zeroize();
         ExtractedKey(key)
@@ -68,7 +68,7 @@ impl SecretKey {
 
     /// Copies the key, for the rare case that it has two owners.
     pub fn duplicate(&self) -> SecretKey {
-        let mut key = SecretKey::empty();
+        let mut key = SecretKey::zeroed();
         key.0.copy_from_slice(self.0.as_slice());
         key
     }
@@ -80,8 +80,8 @@ impl SecretKey {
     }
 
     /// Derives a key with HKDF-SHA256 from the concatenated parts of `ikm` and `info`.
-    pub(crate) fn extract(salt: &[u8], ikm: &[&[u8]], info: &[&[u8]]) -> SecretKey {
-        let mut key = SecretKey::empty();
+    pub(crate) fn from_hkdf(salt: &[u8], ikm: &[&[u8]], info: &[&[u8]]) -> SecretKey {
+        let mut key = SecretKey::zeroed();
         hkdf(salt, ikm, info, key.0.as_mut_slice());
         key
     }
@@ -95,7 +95,7 @@ impl ExtractedKey {
     pub fn derive_parts(&self, info: &[&[u8]]) -> SecretKey {
         let expand =
             Hkdf::<Sha256>::from_prk(self.0.0.as_slice()).expect("what was extracted is 32 bytes");
-        let mut key = SecretKey::empty();
+        let mut key = SecretKey::zeroed();
         expand
             .expand_multi_info(info, key.0.as_mut_slice())
             .expect("32 bytes are within what HKDF yields");

@@ -68,7 +68,7 @@ pub mod session;
 pub mod vault;
 pub mod xwing;
 
-pub use backup::{BackupError, BackupHeader, BackupOpener, BackupSealer, PartPlace};
+pub use backup::{BackupError, BackupHeader, BackupOpener, BackupSealer, PartPosition};
 pub use chain::ChainValue;
 pub use identity::{AgreementIdentity, BadSignature, NonContributory, SigningIdentity, VerifyKey};
 pub use key::{ExtractedKey, SecretKey, ct_eq, hkdf, hmac16, hmac32, sha256};
@@ -80,7 +80,7 @@ pub use phrase::{Phrase, PhraseError};
 /// The random source. Passing it as `&mut dyn CryptoRng` keeps our types free of generics.
 pub use rand_core::CryptoRng;
 pub use relationship::{KeySchedule, RelationshipSecret, Role};
-pub use seal::{Aad, Domain, OpenError, Padding, SealedKey, open, seal, seal_behind};
+pub use seal::{Aad, Domain, OpenError, Padding, SealedKey, open, seal, seal_with_prefix};
 pub use session::{MessageKind, ReplayWindow, SessionInitiator, SessionKeys};
 pub use vault::{
     Bucket, LockedVault, Protection, ProtectionKind, UnlockError, Vault, VaultError,

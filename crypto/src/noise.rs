@@ -29,9 +29,9 @@ pub struct HandshakeError;
 
 /// Whether we are the initiator or the responder of a Noise handshake.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Turn {
-    First,
-    Second,
+pub(crate) enum NoiseRole {
+    Initiator,
+    Responder,
 }
 
 /// A Noise handshake with a psk. The peer's static key is either known already or sent in the
@@ -43,7 +43,7 @@ impl Handshake {
     /// beforehand.
     pub(crate) fn new(
         pattern: &'static str,
-        role: Turn,
+        role: NoiseRole,
         identity: &AgreementIdentity,
         peer_static: Option<&[u8; 32]>,
         psk: &SecretKey,
@@ -56,7 +56,7 @@ impl Handshake {
     }
 
     /// A responder that only checks whether a first message is genuine. It must never answer.
-    pub(crate) fn only_to_read(
+    pub(crate) fn read_only_responder(
         pattern: &'static str,
         psk: &SecretKey,
         prologue: &[u8],
@@ -64,7 +64,7 @@ impl Handshake {
         // The key and the seed are dummies, since only the answer would use them.
         Handshake::build(
             pattern,
-            Turn::Second,
+            NoiseRole::Responder,
             &[1; DH_BYTES],
             SecretKey::from_bytes([0; 32]),
             None,
@@ -75,7 +75,7 @@ impl Handshake {
 
     fn build(
         pattern: &'static str,
-        role: Turn,
+        role: NoiseRole,
         private: &[u8; DH_BYTES],
         seed: SecretKey,
         peer_static: Option<&[u8; 32]>,
@@ -95,14 +95,14 @@ impl Handshake {
         }
 
         let state = match role {
-            Turn::First => builder.build_initiator(),
-            Turn::Second => builder.build_responder(),
+            NoiseRole::Initiator => builder.build_initiator(),
+            NoiseRole::Responder => builder.build_responder(),
         };
         state.map(Handshake).map_err(|_| HandshakeError)
     }
 
     /// Returns our next handshake message, which carries `payload`.
-    pub(crate) fn write(&mut self, payload: &[u8]) -> Result<Vec<u8>, HandshakeError> {
+    pub(crate) fn write_message(&mut self, payload: &[u8]) -> Result<Vec<u8>, HandshakeError> {
         let mut message = vec![0; payload.len() + 2 * (DH_BYTES + TAG_BYTES)];
         let length = self
             .0
@@ -113,7 +113,10 @@ impl Handshake {
     }
 
     /// Processes the peer's next handshake message, and returns its payload.
-    pub(crate) fn read(&mut self, message: &[u8]) -> Result<Zeroizing<Vec<u8>>, HandshakeError> {
+    pub(crate) fn read_message(
+        &mut self,
+        message: &[u8],
+    ) -> Result<Zeroizing<Vec<u8>>, HandshakeError> {
         let mut payload = Zeroizing::new(vec![0; message.len()]);
         let length = self
             .0
@@ -124,7 +127,7 @@ impl Handshake {
     }
 
     /// The other side's static key, once it was sent or if it was known.
-    pub(crate) fn their_static(&self) -> Option<[u8; 32]> {
+    pub(crate) fn peer_static_key(&self) -> Option<[u8; 32]> {
         self.0
             .get_remote_static()
             .and_then(|key| key.try_into().ok())
@@ -143,8 +146,8 @@ impl Handshake {
             .map_err(|_| HandshakeError)?;
         let (initiator_key, responder_key) = self.0.dangerously_get_raw_split();
         Ok(Split {
-            from_first: SecretKey::from_bytes(initiator_key),
-            from_second: SecretKey::from_bytes(responder_key),
+            from_initiator: SecretKey::from_bytes(initiator_key),
+            from_responder: SecretKey::from_bytes(responder_key),
             hash,
         })
     }
@@ -152,15 +155,15 @@ impl Handshake {
 
 /// The result of a handshake: a key for each direction, and the transcript hash.
 pub(crate) struct Split {
-    pub(crate) from_first: SecretKey,
-    pub(crate) from_second: SecretKey,
+    pub(crate) from_initiator: SecretKey,
+    pub(crate) from_responder: SecretKey,
     /// The hash is public. It serves as context for derivations, and never as key material.
     pub(crate) hash: [u8; 32],
 }
 
 fn ephemeral_seed(private: &[u8; 32], rng: &mut dyn CryptoRng) -> SecretKey {
     let fresh = SecretKey::random(rng);
-    SecretKey::extract(
+    SecretKey::from_hkdf(
         &[0; 32],
         &[fresh.expose(), private],
         &[b"allod/noise-dice/1"],
@@ -322,8 +325,8 @@ mod tests {
                 .unwrap()
                 .fixed_ephemeral_key_for_testing_only(&ephemeral);
             Handshake(match turn {
-                Turn::First => builder.build_initiator().unwrap(),
-                Turn::Second => builder.build_responder().unwrap(),
+                NoiseRole::Initiator => builder.build_initiator().unwrap(),
+                NoiseRole::Responder => builder.build_responder().unwrap(),
             })
         };
         let remote = &vector.init_remote_static;
@@ -332,14 +335,14 @@ mod tests {
             &vector.init_static,
             &vector.init_ephemeral,
             remote,
-            Turn::First,
+            NoiseRole::Initiator,
         );
         let remote = &vector.resp_remote_static;
         let mut second = side(
             &vector.resp_static,
             &vector.resp_ephemeral,
             remote,
-            Turn::Second,
+            NoiseRole::Responder,
         );
 
         for (index, message) in vector.messages[..2].iter().enumerate() {
@@ -348,16 +351,25 @@ mod tests {
             } else {
                 (&mut second, &mut first)
             };
-            let written = writer.write(&unhex(&message.payload)).unwrap();
+            let written = writer.write_message(&unhex(&message.payload)).unwrap();
             assert_eq!(written, unhex(&message.ciphertext));
-            assert_eq!(*reader.read(&written).unwrap(), unhex(&message.payload));
+            assert_eq!(
+                *reader.read_message(&written).unwrap(),
+                unhex(&message.payload)
+            );
         }
 
         let first = first.finish().unwrap();
         let second = second.finish().unwrap();
         assert_eq!(first.hash.as_slice(), unhex(&vector.handshake_hash));
-        assert_eq!(first.from_first.expose(), second.from_first.expose());
-        assert_eq!(first.from_second.expose(), second.from_second.expose());
+        assert_eq!(
+            first.from_initiator.expose(),
+            second.from_initiator.expose()
+        );
+        assert_eq!(
+            first.from_responder.expose(),
+            second.from_responder.expose()
+        );
     }
 
     #[test]

@@ -29,7 +29,7 @@ impl<E: Clone> Reader<'_, E> {
     }
 
     /// Fails if any bytes are left.
-    pub(crate) fn end(&self) -> Result<(), E> {
+    pub(crate) fn expect_end(&self) -> Result<(), E> {
         if self.rest.is_empty() {
             Ok(())
         } else {

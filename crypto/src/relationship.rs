@@ -4,9 +4,9 @@
 //! pairing -> RS_0 -> KeySchedule of generation 0 -- rekey --> RS_1 -> KeySchedule of generation 1 -> ...
 //! ```
 //!
-//! [`RelationshipSecret::schedule`] consumes the secret, so it is wiped once its keys are derived.
-//! The next secret depends on both the rekey key and two fresh X-Wing secrets. This shuts out a
-//! thief who copied a state and then only listens.
+//! [`RelationshipSecret::into_key_schedule`] consumes the secret, so it is wiped once its keys are
+//! derived. The next secret depends on both the rekey key and two fresh X-Wing secrets. This shuts
+//! out a thief who copied a state and then only listens.
 
 use crate::{
     chain::ChainValue,
@@ -85,7 +85,7 @@ impl RelationshipSecret {
         for_scanner: SecretKey,
         context: &[u8],
     ) -> RelationshipSecret {
-        RelationshipSecret(SecretKey::extract(
+        RelationshipSecret(SecretKey::from_hkdf(
             rekey_key.expose(),
             &[for_inviter.expose(), for_scanner.expose()],
             &[b"allod/rs-next/1", &sha256(&[context])],
@@ -101,7 +101,7 @@ impl RelationshipSecret {
         scanner: &ChainValue,
         context: &[u8],
     ) -> RelationshipSecret {
-        RelationshipSecret(SecretKey::extract(
+        RelationshipSecret(SecretKey::from_hkdf(
             restore_psk.expose(),
             &[inviter.to_bytes().as_slice(), scanner.to_bytes().as_slice()],
             &[b"allod/rs-resumed/1", context],
@@ -109,7 +109,7 @@ impl RelationshipSecret {
     }
 
     /// Derives all keys of this generation, and wipes the secret.
-    pub fn schedule(self) -> KeySchedule {
+    pub fn into_key_schedule(self) -> KeySchedule {
         KeySchedule {
             session_psk: self.0.derive(b"allod/rs/session-psk/1"),
             rekey_key: self.0.derive(b"allod/rs/rekey/1"),
@@ -169,7 +169,7 @@ mod tests {
     fn next(rekey: u8, for_inviter: u8, for_scanner: u8, context: &[u8]) -> KeySchedule {
         let key = |byte| SecretKey::from_bytes([byte; 32]);
         RelationshipSecret::next(&key(rekey), key(for_inviter), key(for_scanner), context)
-            .schedule()
+            .into_key_schedule()
     }
 
     #[test]
@@ -205,7 +205,7 @@ mod tests {
             let chain = |byte| ChainValue::from_bytes([byte; 32]);
             bytes_of(
                 &RelationshipSecret::resumed(&psk, &chain(inviter), &chain(scanner), context)
-                    .schedule(),
+                    .into_key_schedule(),
             )
         };
         let base = resumed(1, 2, 3, b"logs");

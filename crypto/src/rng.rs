@@ -42,9 +42,9 @@ impl TryRng for SeededRng {
 impl TryCryptoRng for SeededRng {}
 
 /// Returns exactly these bytes, in order.
-pub(crate) struct GivenRng(pub(crate) Vec<u8>);
+pub(crate) struct FixedRng(pub(crate) Vec<u8>);
 
-impl TryRng for GivenRng {
+impl TryRng for FixedRng {
     type Error = Infallible;
 
     fn try_next_u32(&mut self) -> Result<u32, Infallible> {
@@ -62,7 +62,7 @@ impl TryRng for GivenRng {
     }
 }
 
-impl TryCryptoRng for GivenRng {}
+impl TryCryptoRng for FixedRng {}
 
 /// Returns only zeros. It models a broken generator, or a machine that is resumed repeatedly from
 /// one snapshot.

@@ -66,7 +66,7 @@ pub enum Domain {
     /// A quote or a choice, under a secret that was encapsulated for its reader.
     MarketMessage,
     /// A message that a market keeps for a peer, under a key from the forward key.
-    Kept,
+    KeptMessage,
 }
 
 impl Domain {
@@ -83,7 +83,7 @@ impl Domain {
         Domain::PairingMessage,
         Domain::Backup,
         Domain::MarketMessage,
-        Domain::Kept,
+        Domain::KeptMessage,
     ];
 
     /// The domain's label in key derivation. Changing one would make existing ciphertexts
@@ -101,7 +101,7 @@ impl Domain {
             Domain::PairingMessage => "allod/pairing-message/1",
             Domain::Backup => "allod/backup/1",
             Domain::MarketMessage => "allod/market-message/1",
-            Domain::Kept => "allod/kept/1",
+            Domain::KeptMessage => "allod/kept/1",
         }
     }
 }
@@ -224,14 +224,14 @@ pub fn seal(
     padding: Padding,
     rng: &mut dyn CryptoRng,
 ) -> Vec<u8> {
-    seal_behind(&[], key, domain, aad, plaintext, padding, rng)
+    seal_with_prefix(&[], key, domain, aad, plaintext, padding, rng)
 }
 
 /// Like [`seal`], but the result begins with the unsealed `prefix`, which saves the caller a copy.
 ///
 /// # Panics
 /// As [`seal`].
-pub fn seal_behind(
+pub fn seal_with_prefix(
     prefix: &[u8],
     key: &SecretKey,
     domain: Domain,
@@ -242,13 +242,13 @@ pub fn seal_behind(
 ) -> Vec<u8> {
     let aad_hash = sha256(&[aad]);
     let nonce = hedged_nonce(key, &aad_hash, plaintext, rng);
-    let body_bytes = body_length(plaintext.len(), padding);
+    let body_bytes = padded_length(plaintext.len(), padding);
     let suite = Suite::for_body(body_bytes);
     let (cipher, commitment) = committed_cipher(key, domain, suite, &nonce, &aad_hash);
 
     // The buffer never grows, since reallocating would leave plaintext behind.
     let mut sealed = Vec::with_capacity(
-        prefix.len() + HEADER_BYTES + body_bytes + suite.chunks(body_bytes) * TAG_BYTES,
+        prefix.len() + HEADER_BYTES + body_bytes + suite.chunk_count(body_bytes) * TAG_BYTES,
     );
     sealed.extend_from_slice(prefix);
     sealed.push(VERSION);
@@ -259,18 +259,18 @@ pub fn seal_behind(
     match suite {
         Suite::Whole => {
             let start = sealed.len();
-            push_body(&mut sealed, plaintext, padding, body_bytes);
+            push_padded(&mut sealed, plaintext, padding, body_bytes);
             let tag = encrypt(&cipher, &Nonce::default(), &aad_hash, &mut sealed[start..]);
             sealed.extend_from_slice(&tag);
         }
         Suite::Chunked => {
             let mut body = Zeroizing::new(Vec::with_capacity(body_bytes));
-            push_body(&mut body, plaintext, padding, body_bytes);
-            let last = suite.chunks(body_bytes) - 1;
+            push_padded(&mut body, plaintext, padding, body_bytes);
+            let last = suite.chunk_count(body_bytes) - 1;
             for (index, chunk) in body.chunks(SEAL_CHUNK_BYTES).enumerate() {
                 let start = sealed.len();
                 sealed.extend_from_slice(chunk);
-                let position = ChunkPlace::new(index, index == last);
+                let position = ChunkPosition::new(index, index == last);
                 let tag = encrypt(
                     &cipher,
                     &position.nonce(),
@@ -296,7 +296,7 @@ pub fn open(
     sealed: &[u8],
     padding: Padding,
 ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-    SealedKey::of(key, domain, aad, sealed)?.open(sealed, padding)
+    SealedKey::derive(key, domain, aad, sealed)?.open(sealed, padding)
 }
 
 /// The derived key of one ciphertext. Caching it halves the cost of opening that ciphertext again,
@@ -312,7 +312,7 @@ pub struct SealedKey {
 impl SealedKey {
     /// Derives the key and checks the commitment, which fails if key, domain or AAD differ from the
     /// sealer's.
-    pub fn of(
+    pub fn derive(
         key: &SecretKey,
         domain: Domain,
         aad: &[u8],
@@ -349,7 +349,7 @@ impl SealedKey {
         };
         match padding {
             Padding::None => Ok(body),
-            Padding::Padme | Padding::Steps => without_padding(body, padding),
+            Padding::Padme | Padding::Steps => strip_padding(body, padding),
         }
     }
 }
@@ -357,7 +357,7 @@ impl SealedKey {
 opaque_debug!(SealedKey);
 
 /// The padded length of a plaintext of this length.
-pub fn body_length(plaintext_bytes: usize, padding: Padding) -> usize {
+pub fn padded_length(plaintext_bytes: usize, padding: Padding) -> usize {
     match padding {
         Padding::None => plaintext_bytes,
         Padding::Padme => padme(LENGTH_BYTES + plaintext_bytes).max(PADDED_MIN_BYTES),
@@ -405,7 +405,7 @@ impl Suite {
         }
     }
 
-    fn chunks(self, body_bytes: usize) -> usize {
+    fn chunk_count(self, body_bytes: usize) -> usize {
         match self {
             Suite::Whole => 1,
             Suite::Chunked => body_bytes.div_ceil(SEAL_CHUNK_BYTES),
@@ -414,16 +414,16 @@ impl Suite {
 }
 
 /// Where a chunk stands in its body. Its nonce and AAD bind it there.
-struct ChunkPlace {
+struct ChunkPosition {
     index: u32,
     is_last: bool,
 }
 
-impl ChunkPlace {
-    fn new(index: usize, is_last: bool) -> ChunkPlace {
+impl ChunkPosition {
+    fn new(index: usize, is_last: bool) -> ChunkPosition {
         let index = u32::try_from(index)
             .expect("a body is shorter than 4 GiB, so it has fewer than 2^16 chunks");
-        ChunkPlace { index, is_last }
+        ChunkPosition { index, is_last }
     }
 
     /// All chunks of one body are encrypted with one key, so their nonces must differ.
@@ -539,7 +539,7 @@ fn open_chunks(
     let mut body = Zeroizing::new(Vec::with_capacity(ciphertext.len()));
     while let Some((index, chunk)) = chunks.next() {
         let is_last = chunks.peek().is_none();
-        let position = ChunkPlace::new(index, is_last);
+        let position = ChunkPosition::new(index, is_last);
         let (encrypted, tag) = chunk
             .split_at_checked(chunk.len().wrapping_sub(TAG_BYTES))
             .ok_or(OpenError)?;
@@ -567,7 +567,7 @@ fn open_chunks(
 
 /// Appends the plaintext, with its length prefix and padding if it has any. That takes `body_bytes`
 /// in all.
-fn push_body(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes: usize) {
+fn push_padded(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes: usize) {
     let end = out.len() + body_bytes;
     if padding != Padding::None {
         let length = u32::try_from(plaintext.len())
@@ -579,7 +579,7 @@ fn push_body(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes: 
 }
 
 /// Takes the padding off, and refuses any that this kind of padding does not allow.
-fn without_padding(
+fn strip_padding(
     mut body: Zeroizing<Vec<u8>>,
     padding: Padding,
 ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
@@ -588,7 +588,7 @@ fn without_padding(
     if length > rest.len() {
         return Err(OpenError);
     }
-    if padding == Padding::Padme && body_length(length, padding) != body.len() {
+    if padding == Padding::Padme && padded_length(length, padding) != body.len() {
         return Err(OpenError);
     }
     if rest[length..].iter().any(|byte| *byte != 0) {

@@ -16,7 +16,7 @@ use crate::{
     identity::AgreementIdentity,
     key::SecretKey,
     limits::{REPLAY_WINDOW_MESSAGES, SESSION_PAYLOAD_MAX_BYTES},
-    noise::{DH_BYTES, Handshake, HandshakeError, Split, TAG_BYTES, Turn},
+    noise::{DH_BYTES, Handshake, HandshakeError, NoiseRole, Split, TAG_BYTES},
     seal::{Aad, Domain, OpenError, Padding, open, seal},
 };
 
@@ -61,14 +61,14 @@ impl SessionInitiator {
     ) -> Result<(SessionInitiator, Vec<u8>), HandshakeError> {
         let mut handshake = Handshake::new(
             PATTERN,
-            Turn::First,
+            NoiseRole::Initiator,
             identity,
             Some(peer_static),
             psk,
             prologue,
             rng,
         )?;
-        let first = handshake.write(&[])?;
+        let first = handshake.write_message(&[])?;
         Ok((SessionInitiator(handshake), first))
     }
 
@@ -81,9 +81,9 @@ impl SessionInitiator {
         mut self,
         second: &[u8],
     ) -> Result<(SessionKeys, Zeroizing<Vec<u8>>), HandshakeError> {
-        let payload = self.0.read(second)?;
+        let payload = self.0.read_message(second)?;
         let split = self.0.finish()?;
-        Ok((SessionKeys::new(split, Turn::First), payload))
+        Ok((SessionKeys::new(split, NoiseRole::Initiator), payload))
     }
 }
 
@@ -107,16 +107,19 @@ pub fn answer(
 
     let mut handshake = Handshake::new(
         PATTERN,
-        Turn::Second,
+        NoiseRole::Responder,
         identity,
         Some(peer_static),
         psk,
         prologue,
         rng,
     )?;
-    handshake.read(first)?;
-    let second = handshake.write(payload)?;
-    Ok((second, SessionKeys::new(handshake.finish()?, Turn::Second)))
+    handshake.read_message(first)?;
+    let second = handshake.write_message(payload)?;
+    Ok((
+        second,
+        SessionKeys::new(handshake.finish()?, NoiseRole::Responder),
+    ))
 }
 
 /// The keys of one live session. They are never stored.
@@ -127,12 +130,12 @@ pub struct SessionKeys {
 }
 
 impl SessionKeys {
-    fn new(split: Split, role: Turn) -> SessionKeys {
-        let from_initiator = direction_key(&split.from_first, &split.hash);
-        let from_responder = direction_key(&split.from_second, &split.hash);
+    fn new(split: Split, role: NoiseRole) -> SessionKeys {
+        let from_initiator = direction_key(&split.from_initiator, &split.hash);
+        let from_responder = direction_key(&split.from_responder, &split.hash);
         let (send, receive) = match role {
-            Turn::First => (from_initiator, from_responder),
-            Turn::Second => (from_responder, from_initiator),
+            NoiseRole::Initiator => (from_initiator, from_responder),
+            NoiseRole::Responder => (from_responder, from_initiator),
         };
         SessionKeys {
             send,
@@ -224,7 +227,7 @@ impl ReplayWindow {
             // The window is a ring, so the bits of skipped counters still belong to old ones.
             let window_start = next.saturating_sub(REPLAY_WINDOW_MESSAGES);
             for skipped in self.end.max(window_start)..counter {
-                self.forget(skipped);
+                self.unmark(skipped);
             }
             self.end = next;
             self.mark(counter);
@@ -239,23 +242,23 @@ impl ReplayWindow {
         true
     }
 
-    fn place(counter: u64) -> (usize, u64) {
+    fn word_and_bit(counter: u64) -> (usize, u64) {
         let slot = counter % REPLAY_WINDOW_MESSAGES;
         ((slot / 64) as usize, 1 << (slot % 64))
     }
 
     fn is_marked(&self, counter: u64) -> bool {
-        let (word, bit) = Self::place(counter);
+        let (word, bit) = Self::word_and_bit(counter);
         self.seen[word] & bit != 0
     }
 
     fn mark(&mut self, counter: u64) {
-        let (word, bit) = Self::place(counter);
+        let (word, bit) = Self::word_and_bit(counter);
         self.seen[word] |= bit;
     }
 
-    fn forget(&mut self, counter: u64) {
-        let (word, bit) = Self::place(counter);
+    fn unmark(&mut self, counter: u64) {
+        let (word, bit) = Self::word_and_bit(counter);
         self.seen[word] &= !bit;
     }
 }
@@ -361,14 +364,14 @@ mod tests {
         let mut rng = SeededRng::new(6);
         let handshake = Handshake::new(
             PATTERN,
-            Turn::First,
+            NoiseRole::Initiator,
             phone,
             Some(&theirs),
             &world.psk,
             b"p",
             &mut rng,
         );
-        let first = handshake.unwrap().write(b"more").unwrap();
+        let first = handshake.unwrap().write_message(b"more").unwrap();
         assert!(world.answer(b"p", &first, &[]).is_err());
     }
 
@@ -376,11 +379,11 @@ mod tests {
     fn the_same_split_after_another_handshake_gives_other_keys() {
         let keys = |hash: u8| {
             let split = Split {
-                from_first: SecretKey::from_bytes([1; 32]),
-                from_second: SecretKey::from_bytes([2; 32]),
+                from_initiator: SecretKey::from_bytes([1; 32]),
+                from_responder: SecretKey::from_bytes([2; 32]),
                 hash: [hash; 32],
             };
-            SessionKeys::new(split, Turn::First)
+            SessionKeys::new(split, NoiseRole::Initiator)
         };
         assert_ne!(keys(3).send.expose(), keys(4).send.expose());
         assert_ne!(keys(3).receive.expose(), keys(4).receive.expose());

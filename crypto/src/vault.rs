@@ -23,7 +23,7 @@ pub(crate) mod passphrase;
 
 use std::{cell::RefCell, collections::VecDeque};
 
-use file::{OpenSlot, VaultFile};
+use file::{UnlockSlot, VaultFile};
 use passphrase::{Cost, PassphraseKey};
 use rand_core::CryptoRng;
 use zeroize::Zeroizing;
@@ -94,7 +94,7 @@ pub enum UnlockError {
 /// older bucket key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("bucket {bucket} is being rotated already")]
-pub struct RotationUnderWay {
+pub struct RotationInProgress {
     /// The bucket's number.
     pub bucket: u8,
 }
@@ -175,7 +175,7 @@ impl Vault {
     ) -> Vault {
         Vault {
             vault_key: SecretKey::random(rng),
-            passphrase: new_passphrase(protection, cost, rng),
+            passphrase: new_passphrase_key(protection, cost, rng),
             root: Phrase::from_root(phrase.root().expose()),
             index_key: SecretKey::random(rng),
             store_created: false,
@@ -198,22 +198,22 @@ impl Vault {
     /// # Panics
     /// If the 64 MiB for Argon2 can't be allocated.
     pub fn set_passphrase(&mut self, protection: Protection<'_>, rng: &mut dyn CryptoRng) {
-        self.passphrase = new_passphrase(protection, Cost::DEFAULT, rng);
+        self.passphrase = new_passphrase_key(protection, Cost::DEFAULT, rng);
         self.vault_key = SecretKey::random(rng);
     }
 
     /// Generates a new key for the bucket and keeps the old one until [`Vault::finish_rotation`].
     ///
     /// # Errors
-    /// [`RotationUnderWay`] if the bucket's previous rotation is not finished.
+    /// [`RotationInProgress`] if the bucket's previous rotation is not finished.
     pub fn begin_rotation(
         &mut self,
         bucket: u8,
         rng: &mut dyn CryptoRng,
-    ) -> Result<(), RotationUnderWay> {
+    ) -> Result<(), RotationInProgress> {
         let slot = &mut self.buckets[usize::from(bucket)];
         if slot.previous.is_some() {
-            return Err(RotationUnderWay { bucket });
+            return Err(RotationInProgress { bucket });
         }
 
         let generation = slot
@@ -291,8 +291,8 @@ impl Vault {
     pub fn to_bytes(&self, rng: &mut dyn CryptoRng) -> Zeroizing<Vec<u8>> {
         let vault_key = self.vault_key.expose();
         let open_slot = match &self.passphrase {
-            None => OpenSlot::Clear(self.vault_key.duplicate()),
-            Some(passphrase) => OpenSlot::Passphrase {
+            None => UnlockSlot::Clear(self.vault_key.duplicate()),
+            Some(passphrase) => UnlockSlot::Passphrase {
                 cost: passphrase.cost,
                 salt: passphrase.salt,
                 sealed: seal(
@@ -326,7 +326,7 @@ impl Vault {
         );
 
         VaultFile {
-            open_slot,
+            unlock_slot: open_slot,
             root_slot,
             content,
         }
@@ -348,11 +348,11 @@ impl LockedVault {
     /// # Errors
     /// [`UnlockError`] if the passphrase is wrong, the content is damaged, or Argon2 lacks memory.
     pub fn unlock_passphrase(&self, passphrase: &[u8]) -> Result<Vault, UnlockError> {
-        let OpenSlot::Passphrase { cost, salt, sealed } = &self.0.open_slot else {
+        let UnlockSlot::Passphrase { cost, salt, sealed } = &self.0.unlock_slot else {
             return Err(UnlockError::Wrong);
         };
         let key = cost
-            .stretch(passphrase, salt)
+            .derive_key(passphrase, salt)
             .ok_or(UnlockError::TooLittleMemory {
                 kib: cost.memory_kib,
             })?;
@@ -360,10 +360,10 @@ impl LockedVault {
     }
 
     /// Opens a vault that has no passphrase.
-    pub fn unlock_open(&self) -> Result<Vault, UnlockError> {
-        match &self.0.open_slot {
-            OpenSlot::Clear(vault_key) => self.unlock_content(vault_key.duplicate()),
-            OpenSlot::Passphrase { .. } => Err(UnlockError::Wrong),
+    pub fn unlock_unprotected(&self) -> Result<Vault, UnlockError> {
+        match &self.0.unlock_slot {
+            UnlockSlot::Clear(vault_key) => self.unlock_content(vault_key.duplicate()),
+            UnlockSlot::Passphrase { .. } => Err(UnlockError::Wrong),
         }
     }
 
@@ -399,9 +399,9 @@ impl LockedVault {
         .map_err(|OpenError| UnlockError::Damaged)?;
         let content = file::decode_content(&content).map_err(|_| UnlockError::Damaged)?;
 
-        let passphrase = match (&self.0.open_slot, content.passphrase_key) {
-            (OpenSlot::Clear(_), None) => None,
-            (OpenSlot::Passphrase { cost, salt, .. }, Some(key)) => Some(PassphraseKey {
+        let passphrase = match (&self.0.unlock_slot, content.passphrase_key) {
+            (UnlockSlot::Clear(_), None) => None,
+            (UnlockSlot::Passphrase { cost, salt, .. }, Some(key)) => Some(PassphraseKey {
                 cost: *cost,
                 salt: *salt,
                 key,
@@ -423,7 +423,7 @@ impl LockedVault {
 
 opaque_debug!(Vault, LockedVault);
 
-fn new_passphrase(
+fn new_passphrase_key(
     protection: Protection<'_>,
     cost: Cost,
     rng: &mut dyn CryptoRng,
@@ -434,7 +434,7 @@ fn new_passphrase(
             let mut salt = [0; 32];
             rng.fill_bytes(&mut salt);
             let key = cost
-                .stretch(passphrase, &salt)
+                .derive_key(passphrase, &salt)
                 .expect("a machine that runs a node has 64 MiB to spare");
             Some(PassphraseKey { cost, salt, key })
         }

@@ -49,7 +49,7 @@ impl XWingSecret {
 
     /// The public key, to which the other side encapsulates.
     pub fn public(&self) -> [u8; PUBLIC_BYTES] {
-        self.expanded().encapsulation_key().to_bytes().into()
+        self.expand_seed().encapsulation_key().to_bytes().into()
     }
 
     /// Recovers the shared secret from a ciphertext. A ciphertext for another key yields a
@@ -60,7 +60,7 @@ impl XWingSecret {
     pub fn decapsulate(self, ciphertext: &[u8; CIPHERTEXT_BYTES]) -> Result<SecretKey, BadXWing> {
         let ciphertext = Ciphertext::from(*ciphertext);
         let mut shared = self
-            .expanded()
+            .expand_seed()
             .try_decapsulate(&ciphertext)
             .map_err(|_| BadXWing)?;
         let secret = SecretKey::from_bytes(shared.into());
@@ -68,7 +68,7 @@ impl XWingSecret {
         Ok(secret)
     }
 
-    fn expanded(&self) -> DecapsulationKeyRejectNonContrib {
+    fn expand_seed(&self) -> DecapsulationKeyRejectNonContrib {
         DecapsulationKeyRejectNonContrib::from(*self.0)
     }
 }
@@ -84,7 +84,7 @@ pub fn encapsulate(
     public: &[u8; PUBLIC_BYTES],
     rng: &mut dyn CryptoRng,
 ) -> Result<([u8; CIPHERTEXT_BYTES], SecretKey), BadXWing> {
-    let key = usable_key(public)?;
+    let key = parse_public_key(public)?;
     let (ciphertext, mut shared) = key.encapsulate_with_rng(rng);
     let secret = SecretKey::from_bytes(shared.into());
     shared.as_mut_slice().zeroize();
@@ -93,10 +93,10 @@ pub fn encapsulate(
 
 /// Whether [`encapsulate`] would accept this public key.
 pub fn is_usable(public: &[u8; PUBLIC_BYTES]) -> bool {
-    usable_key(public).is_ok()
+    parse_public_key(public).is_ok()
 }
 
-fn usable_key(public: &[u8; PUBLIC_BYTES]) -> Result<EncapsulationKey, BadXWing> {
+fn parse_public_key(public: &[u8; PUBLIC_BYTES]) -> Result<EncapsulationKey, BadXWing> {
     let (_, agreement) = public
         .split_last_chunk::<AGREEMENT_BYTES>()
         .ok_or(BadXWing)?;
@@ -111,7 +111,7 @@ mod tests {
     use serde::Deserialize;
 
     use super::*;
-    use crate::rng::{GivenRng, SeededRng};
+    use crate::rng::{FixedRng, SeededRng};
 
     #[derive(Deserialize)]
     struct Vectors {
@@ -134,10 +134,10 @@ mod tests {
         assert_eq!(vectors.vectors.len(), 3);
 
         for vector in vectors.vectors {
-            let secret = XWingSecret::generate(&mut GivenRng(unhex(&vector.sk)));
+            let secret = XWingSecret::generate(&mut FixedRng(unhex(&vector.sk)));
             assert_eq!(secret.public().as_slice(), unhex(&vector.pk));
             let (ciphertext, shared) =
-                encapsulate(&secret.public(), &mut GivenRng(unhex(&vector.eseed))).unwrap();
+                encapsulate(&secret.public(), &mut FixedRng(unhex(&vector.eseed))).unwrap();
             assert_eq!(ciphertext.as_slice(), unhex(&vector.ct));
             assert_eq!(shared.expose().as_slice(), unhex(&vector.ss));
             assert_eq!(

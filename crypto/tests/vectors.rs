@@ -12,7 +12,7 @@ use std::{
 
 use allod_crypto::{
     Aad, BackupHeader, BackupSealer, ChainValue, Domain, Invitation, InvitationError, KeySchedule,
-    Padding, PartPlace, Phrase, Protection, RelationshipSecret, SecretKey, Vault, VaultError,
+    Padding, PartPosition, Phrase, Protection, RelationshipSecret, SecretKey, Vault, VaultError,
     backup::BACKUP_HEADER_BYTES,
     open,
     pairing::{BundleSecrets, DialAddress, Host, Inviter, Paired, Scanner, Transport},
@@ -619,7 +619,7 @@ fn invitations_keep_to_their_vectors() {
     for (name, text, refusal) in cases {
         let outcome = match Invitation::parse(&text).map(|_| ()) {
             Err(InvitationError::NotAnInvitation { .. }) => "NotAnInvitation",
-            Err(InvitationError::CutShort) => "CutShort",
+            Err(InvitationError::Truncated) => "CutShort",
             Err(InvitationError::Damaged) => "Damaged",
             Err(InvitationError::Newer { .. }) => "Newer",
             Err(InvitationError::TooLong) => "TooLong",
@@ -646,7 +646,7 @@ fn chains_and_schedules_keep_to_their_vectors() {
     let mut chain = ChainValue::from_bytes(sha256(&[b"vector chain"]));
     for sequence in 1..=3 {
         let before = *chain.to_bytes();
-        let (next, body, payload) = chain.step(&log_id, sequence);
+        let (next, body, payload) = chain.advance(&log_id, sequence);
         steps.push(json!({
             "chain": hex(&before), "log_id": hex(&log_id), "sequence": sequence, "next": hex(&*next.to_bytes()),
             "body_key": hex(body.expose()), "payload_key": hex(payload.expose()),
@@ -659,7 +659,7 @@ fn chains_and_schedules_keep_to_their_vectors() {
         ("another sequence", [0x22; 16], 1 << 32),
     ] {
         let start = sha256(&[b"vector chain"]);
-        let (next, body, payload) = ChainValue::from_bytes(start).step(&log_id, sequence);
+        let (next, body, payload) = ChainValue::from_bytes(start).advance(&log_id, sequence);
         assert_ne!(hex(body.expose()), steps[0]["body_key"]);
         differs.push(json!({
             "name": name, "chain": hex(&start), "log_id": hex(&log_id), "sequence": sequence,
@@ -681,7 +681,7 @@ fn chains_and_schedules_keep_to_their_vectors() {
         for_scanner,
         b"all that both sides said",
     )
-    .schedule();
+    .into_key_schedule();
     rekeyed
         .as_object_mut()
         .unwrap()
@@ -694,7 +694,7 @@ fn chains_and_schedules_keep_to_their_vectors() {
     let logs = [[0x24; 16], [0x25; 16]];
     let first = |bytes| ChainValue::from_bytes(bytes);
     let keys = RelationshipSecret::resumed(&psk, &first(inviter), &first(scanner), &logs.concat())
-        .schedule();
+        .into_key_schedule();
     let resumed = json!({
         "restore_psk": hex(psk.expose()), "inviter": { "log_id": hex(&logs[0]), "chain": hex(&inviter) },
         "scanner": { "log_id": hex(&logs[1]), "chain": hex(&scanner) }, "schedule": schedule(&keys),
@@ -738,14 +738,14 @@ fn a_pairing_keeps_to_its_vector() {
     let (waiting, fourth) = waiting.on_third(&third, &mut TestRng::seeded(5)).unwrap();
     let (scanner, fifth) = scanner.on_fourth(&fourth, &mut TestRng::seeded(6)).unwrap();
     let Paired {
-        rs,
+        secret: rs,
         sas,
         transcript,
         ..
     } = waiting.on_fifth(&fifth).unwrap();
     assert_eq!(scanner.transcript, transcript);
-    let keys = schedule(&rs.schedule());
-    assert_eq!(schedule(&scanner.rs.schedule()), keys);
+    let keys = schedule(&rs.into_key_schedule());
+    assert_eq!(schedule(&scanner.secret.into_key_schedule()), keys);
     check(
         "pairing.json",
         json!({
@@ -819,8 +819,8 @@ fn a_backup_of_yesterday_opens_today() {
     let mut rng = TestRng::seeded(8);
     let (mut sealer, mut file) = BackupSealer::begin(phrase.backup_key(), &mut rng);
     let plaintexts: [&[u8]; 2] = [&[7; 100], b"the last one"];
-    file.extend(sealer.part(plaintexts[0], PartPlace::Inner, &mut rng));
-    file.extend(sealer.part(plaintexts[1], PartPlace::Last, &mut rng));
+    file.extend(sealer.seal_part(plaintexts[0], PartPosition::Inner, &mut rng));
+    file.extend(sealer.seal_part(plaintexts[1], PartPosition::Last, &mut rng));
     check(
         "backup.json",
         json!({
@@ -834,14 +834,17 @@ fn a_backup_of_yesterday_opens_today() {
         .decode(read("backup.json")["file"].as_str().unwrap().as_bytes())
         .unwrap();
     let (header, mut rest) = bytes.split_at(BACKUP_HEADER_BYTES);
-    let mut opener = BackupHeader::read(header).unwrap().open(&phrase).unwrap();
+    let mut opener = BackupHeader::parse(header).unwrap().open(&phrase).unwrap();
     for (plaintext, place) in plaintexts
         .into_iter()
-        .zip([PartPlace::Inner, PartPlace::Last])
+        .zip([PartPosition::Inner, PartPosition::Last])
     {
         let (length, after) = rest.split_first_chunk::<4>().unwrap();
         let (sealed, after) = after.split_at(u32::from_le_bytes(*length) as usize);
-        assert_eq!(opener.part(sealed, place).unwrap().as_slice(), plaintext);
+        assert_eq!(
+            opener.open_part(sealed, place).unwrap().as_slice(),
+            plaintext
+        );
         rest = after;
     }
     assert!(rest.is_empty());

@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock, Weak};
 use allod_api::ShowOpenApi;
 use allod_app::{
     books, domain, files, markets, pairing,
-    server::{Api, Reply, Routes, document, shown},
+    server::{Api, Reply, Routes, openapi, path_excerpt},
 };
 use allod_company::{
     customers, mirror, selling,
@@ -51,17 +51,17 @@ fn all_routes() -> Routes {
 /// The OpenAPI document of all routes.
 #[must_use]
 pub fn openapi() -> Value {
-    document::document(
+    openapi::build_document(
         &all_routes().entries,
         "Allod's control API",
         DESCRIPTION,
-        document::REFUSED,
+        openapi::REFUSED,
     )
 }
 
 /// Builds the router for this node, and starts the features' background tasks. Returns it with its
 /// state.
-pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
+pub fn build_router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let mut extensions = Extensions::new();
     if let Some(shards) = node.shard.clone().map(Shards::new) {
         page.belongs_to(WeakShards(Arc::downgrade(&shards)));
@@ -70,14 +70,14 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
 
     extensions.insert::<Arc<dyn Preferences>>(Arc::new(PagePreferences(page.clone())));
     let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
-    let api = allod_daemon::api(node, hooks, extensions);
+    let api = allod_daemon::build_api(node, hooks, extensions);
 
     let Routes { router, entries } = shards::router::around(all_routes(), &api, Port::Control);
-    let router = allod_app::server::input::enforced(router, &entries);
+    let router = allod_app::server::input::reject_unknown_parameters(router, &entries);
 
     let for_staff = page.clone();
     allod_company::staff::port::keep_open(api.clone(), Box::new(move || for_staff.for_staff()));
-    api.kept::<OnceLock<Page>>().get_or_init(|| page);
+    api.state::<OnceLock<Page>>().get_or_init(|| page);
     for task in background_tasks(&api) {
         tokio::spawn(task);
     }
@@ -87,8 +87,8 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
         .fallback(no_route)
         .method_not_allowed_fallback(no_method)
         .with_state(api.clone());
-    let router = allod_daemon::server::gate::around(router, Arc::clone(api.node()));
-    let router = allod_daemon::server::lease::around(router, api.node().lease.clone());
+    let router = allod_daemon::server::gate::with_passphrase_check(router, Arc::clone(api.node()));
+    let router = allod_daemon::server::lease::with_lease_check(router, api.node().lease.clone());
     (router, api)
 }
 
@@ -96,26 +96,30 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
 /// each type of task.
 fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
     vec![
-        Box::pin(api.company().keep_agreeing(Arc::clone(api.node()))),
-        Box::pin(domain::check::keep_checking(api.clone())),
-        Box::pin(pairing::retrying::keep_trying(api.clone())),
-        Box::pin(allod_app::devices::keep_up(api.clone())),
-        Box::pin(allod_app::market_backup::keep_renewing(api.clone())),
-        Box::pin(daily_backups::schedule::keep_saving(api.clone())),
+        Box::pin(api.company().run_sync(Arc::clone(api.node()))),
+        Box::pin(domain::check::check_domains_forever(api.clone())),
+        Box::pin(pairing::retrying::retry_forever(api.clone())),
+        Box::pin(allod_app::devices::sync_devices_forever(api.clone())),
+        Box::pin(allod_app::market_backup::renew_forever(api.clone())),
+        Box::pin(daily_backups::schedule::run_daily_backups(api.clone())),
         Box::pin(collect::watcher::watch(api.clone())),
-        Box::pin(files::keep_tidy(api.clone())),
+        Box::pin(files::clean_up_forever(api.clone())),
         Box::pin(mail::polling::keep_reading(api.clone())),
         Box::pin(letters::move_plan::keep_watching(api.clone())),
-        Box::pin(books::prepare(api.clone())),
+        Box::pin(books::warm_up(api.clone())),
         Box::pin(buying::market_sync::keep_running(api.clone())),
         Box::pin(mirror::start(api.clone())),
         Box::pin(customers::roster::follow(api.clone())),
         Box::pin(selling::background::keep_selling(api.clone())),
-        Box::pin(markets::ours::keep_up(api.clone())),
+        Box::pin(markets::own_markets::follow_shared_markets(api.clone())),
         Box::pin(allod_company::codes::follow_limits(api.clone())),
-        Box::pin(allod_daemon::ways::keep_announcing(Arc::clone(api.node()))),
-        Box::pin(allod_daemon::outside::keep_up(Arc::clone(api.node()))),
-        Box::pin(assistants::summary::sweep(api.clone())),
+        Box::pin(allod_daemon::shard_addresses::announce_addresses(
+            Arc::clone(api.node()),
+        )),
+        Box::pin(allod_daemon::outside::maintain_reachability(Arc::clone(
+            api.node(),
+        ))),
+        Box::pin(assistants::summary::remove_unused(api.clone())),
     ]
 }
 
@@ -124,11 +128,17 @@ async fn document(_: Api, _: ShowOpenApi) -> Reply<Value> {
 }
 
 async fn no_route(uri: Uri) -> allod_app::server::ApiError {
-    NodeRefusal::NoRoute { path: shown(&uri) }.into()
+    NodeRefusal::NoRoute {
+        path: path_excerpt(&uri),
+    }
+    .into()
 }
 
 async fn no_method(uri: Uri) -> allod_app::server::ApiError {
-    NodeRefusal::NoMethod { path: shown(&uri) }.into()
+    NodeRefusal::NoMethod {
+        path: path_excerpt(&uri),
+    }
+    .into()
 }
 
 /// The shards as the page sees them. It must not keep this node's shard alive.

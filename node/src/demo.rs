@@ -11,7 +11,7 @@ use std::{
 };
 
 use allod_cli::{
-    demo::{Actor, HostJson, KEEP, PagesJson},
+    demo::{Actor, HostJson, KEEP_LINE, PagesJson},
     terminal::screen::{lang, print_json},
 };
 use allod_core::failure::{Failure, NodeRefusal};
@@ -19,7 +19,7 @@ use allod_home::{InitOptions, logging, passphrase::PassphraseSources};
 use allod_page::{Computer, framework::Page};
 use allod_platform::{
     home::Home,
-    signals::{Farewell, Signals},
+    signals::{ShutdownCause, Signals},
 };
 use futures::future::join_all;
 use strum::IntoEnumIterator;
@@ -27,7 +27,7 @@ use tokio::sync::watch;
 
 use crate::{
     fence::Fence,
-    run::{Daemon, Parts},
+    run::{Daemon, DaemonConfig},
 };
 
 /// What the name of a demo's temporary folder begins with.
@@ -35,7 +35,7 @@ const FOLDER_PREFIX: &str = "allod-demo-";
 
 /// Runs the demo's nodes until one of them stops, a signal comes, or the `demo` command ends
 /// without keeping them. Then it removes their homes.
-pub async fn host() -> Result<(), Failure> {
+pub async fn run_host() -> Result<(), Failure> {
     logging::start();
     allod_daemon::hardening::harden()?;
     // A signal that comes while the nodes start must not leave their folder behind.
@@ -55,8 +55,8 @@ pub async fn host() -> Result<(), Failure> {
         daemons.push((actor, start_node(actor, folder.path(), &fence).await?));
     }
     let pages = PagesJson {
-        ana: link_of(Actor::Ana, &daemons).await?,
-        shop: link_of(Actor::Shop, &daemons).await?,
+        ana: page_link(Actor::Ana, &daemons).await?,
+        shop: page_link(Actor::Shop, &daemons).await?,
     };
 
     let ending = watch::Sender::new(false);
@@ -113,7 +113,7 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon
     };
     allod_home::init(options, |_| Ok::<(), Failure>(()))?;
 
-    let daemon = Daemon::start(Parts {
+    let daemon = Daemon::start(DaemonConfig {
         page: Some(Page::of_demo(&home, lang(), &Computer)),
         fence: Some(fence.clone()),
         home,
@@ -126,15 +126,15 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<Daemon
         },
         locked: false,
         standby: false,
-        waits: None,
+        on_wait: None,
         make_opener: Box::new(allod_daemon::engine::make_opener),
     })
     .await?;
-    fence.admit(daemon.node().listening());
+    fence.admit(daemon.node().bound_addresses());
     Ok(daemon)
 }
 
-async fn link_of(wanted: Actor, daemons: &[(Actor, Daemon)]) -> Result<String, Failure> {
+async fn page_link(wanted: Actor, daemons: &[(Actor, Daemon)]) -> Result<String, Failure> {
     let (_, daemon) = daemons
         .iter()
         .find(|(actor, _)| *actor == wanted)
@@ -142,7 +142,7 @@ async fn link_of(wanted: Actor, daemons: &[(Actor, Daemon)]) -> Result<String, F
     daemon.page.demo_link().await
 }
 
-/// Ends the demo when stdin closes before the line [`KEEP`].
+/// Ends the demo when stdin closes before the line [`KEEP_LINE`].
 fn end_with_stdin(ending: watch::Sender<bool>) {
     // This is no task of the runtime, which would wait for it at the end.
     std::thread::spawn(move || {
@@ -150,7 +150,7 @@ fn end_with_stdin(ending: watch::Sender<bool>) {
             .lock()
             .lines()
             .map_while(Result::ok)
-            .any(|line| line == KEEP);
+            .any(|line| line == KEEP_LINE);
         if !is_kept {
             ending.send_replace(true);
         }
@@ -167,10 +167,10 @@ fn end_with_signal(mut signals: Signals, ending: watch::Sender<bool>) {
 /// Runs a node until the demo ends. If the node ends first, so does the demo.
 async fn run_until_ending(daemon: Daemon, ending: &watch::Sender<bool>) -> Result<(), Failure> {
     let shutdown = async {
-        allod_core::system::reached(ending.subscribe()).await;
-        Farewell::Asked
+        allod_core::system::wait_for_flag(ending.subscribe()).await;
+        ShutdownCause::Requested
     };
-    let outcome = daemon.until(shutdown).await;
+    let outcome = daemon.run_until(shutdown).await;
     ending.send_replace(true);
     outcome.map(drop)
 }

@@ -11,9 +11,9 @@ use allod_api::{
     FindMailServers, LetOthersReach, OpenStaffPage, Operation, ProveDomain, ReportMove, RetryCode,
     Route, ScheduleBackups, SetMarketBackup, SetMirror, SetReach, Unsubscribe, UpdateDirectory,
 };
-use allod_app::server::{ApiError, input::Whole};
+use allod_app::server::{ApiError, input::BufferedBody};
 use allod_core::{failure::NodeRefusal, system::locked};
-use allod_protocol::peer::pairing::invitation::read_invitation;
+use allod_protocol::peer::pairing::invitation::parse_scanned;
 use axum::{
     Router,
     extract::{MatchedPath, Request, State},
@@ -47,7 +47,7 @@ const REFUSED: [Route; 18] = [
 #[derive(Clone, Default)]
 pub struct Fence {
     /// The multiaddrs at which they listen.
-    inside: Arc<Mutex<Vec<String>>>,
+    member_addresses: Arc<Mutex<Vec<String>>>,
 }
 
 impl Fence {
@@ -58,28 +58,28 @@ impl Fence {
 
     /// Lets the other nodes accept invitations of the node that listens at these multiaddrs.
     pub fn admit(&self, addresses: Vec<String>) {
-        locked(&self.inside).extend(addresses);
+        locked(&self.member_addresses).extend(addresses);
     }
 
     /// Puts the fence in front of all routes.
-    pub fn around(self, router: Router) -> Router {
-        router.layer(middleware::from_fn_with_state(self, check))
+    pub fn wrap(self, router: Router) -> Router {
+        router.layer(middleware::from_fn_with_state(self, enforce_fence))
     }
 
     /// Whether a request to accept an invitation would contact somebody outside the demo.
     fn leads_outside(&self, request: &Request) -> bool {
-        let Some(Whole(body)) = request.extensions().get::<Whole>() else {
+        let Some(BufferedBody(body)) = request.extensions().get::<BufferedBody>() else {
             return true;
         };
         let Ok(accept) = serde_json::from_slice::<AcceptInvitation>(body) else {
             return true;
         };
         // The node itself says what is wrong with a text that is no invitation.
-        let Ok(invitation) = read_invitation(&accept.text) else {
+        let Ok(invitation) = parse_scanned(&accept.text) else {
             return false;
         };
 
-        let members = locked(&self.inside);
+        let members = locked(&self.member_addresses);
         let names_market = !invitation.named_boxes().is_empty();
         let names_stranger = invitation
             .addresses()
@@ -89,7 +89,7 @@ impl Fence {
     }
 }
 
-async fn check(
+async fn enforce_fence(
     State(fence): State<Fence>,
     request: Request,
     next: Next,
@@ -99,10 +99,10 @@ async fn check(
         .extensions()
         .get::<MatchedPath>()
         .map_or("", MatchedPath::as_str);
-    let is_refused = if AcceptInvitation::ROUTE.is(method, path) {
+    let is_refused = if AcceptInvitation::ROUTE.matches(method, path) {
         fence.leads_outside(&request)
     } else {
-        REFUSED.iter().any(|route| route.is(method, path))
+        REFUSED.iter().any(|route| route.matches(method, path))
     };
 
     if is_refused {

@@ -19,7 +19,7 @@ use tokio::net::UnixStream;
 pub use self::{homes::TestHome, scripted::*};
 use crate::{
     program::JOBS,
-    run::{Daemon, Parts},
+    run::{Daemon, DaemonConfig},
 };
 
 impl TestHome {
@@ -28,14 +28,14 @@ impl TestHome {
     }
 
     /// The inputs for starting a daemon in this home, on loopback ports.
-    pub fn parts(&self, script: &Arc<Script>, passphrase: Option<&str>) -> Parts {
+    pub fn parts(&self, script: &Arc<Script>, passphrase: Option<&str>) -> DaemonConfig {
         serve_jobs();
         let file = passphrase.map(|text| {
             let path = self.outside.path().join("passphrase");
             std::fs::write(&path, text).unwrap();
             path
         });
-        Parts {
+        DaemonConfig {
             page: None,
             fence: None,
             home: self.dir(),
@@ -45,7 +45,7 @@ impl TestHome {
             passphrase: PassphraseSources { file, prompt: None },
             locked: false,
             standby: false,
-            waits: None,
+            on_wait: None,
             make_opener: {
                 let script = Arc::clone(script);
                 Box::new(move |_| make_opener(&script))

@@ -14,16 +14,16 @@ use allod_app::{
 };
 use allod_company::shards::HasShards;
 use allod_core::{
-    disk_space::Space,
+    disk_space::DiskSpace,
     doctor::Check,
     failure::{Failure, NodeRefusal},
 };
 use allod_daemon::{
     HasNode, Node, doctor,
     handle::StoreState,
-    server::{gate::Inside, socket::GatewayUrl},
+    server::{gate::InternalRequest, socket::GatewayUrl},
 };
-use allod_home::vault_file::Key;
+use allod_home::vault_file::VaultSecret;
 use allod_messages::doctor::report;
 use allod_page::framework::Page;
 use allod_platform::process;
@@ -36,7 +36,7 @@ use axum::Extension;
 
 /// `status` looks for peer problems only up to this many peers. It is called often, and a company
 /// may have 100,000.
-const PEERS_LOOKED_AT_MAX: u64 = 64;
+const PEERS_SCANNED_MAX: u64 = 64;
 
 /// The routes about the node itself.
 pub fn routes() -> Routes {
@@ -60,8 +60,8 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
     let is_brief = request.brief;
     let engine_status = tokio::select! {
         biased;
-        _ = node.lease.lapsed() => None,
-        engine_status = ask_engine(&api, is_brief) => Some(engine_status),
+        _ = node.lease.wait_until_lapsed() => None,
+        engine_status = query_engine_status(&api, is_brief) => Some(engine_status),
     };
     let EngineStatus {
         counts,
@@ -83,7 +83,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
     };
     let awaited = node
         .lease
-        .awaits_database_for()
+        .database_outage()
         .map(|silent| node.clock.now().wall.before(silent));
 
     Ok(StatusJson {
@@ -93,11 +93,11 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         kind: node.settings.kind.into_kind().into(),
         version: env!("CARGO_PKG_VERSION").into(),
         uptime_s: node.clock.now().running.as_secs(),
-        listen: node.listening(),
+        listen: node.bound_addresses(),
         announce: node.announced(),
         reachable: node.is_reachable(),
         reach: reach.into(),
-        outside: node.seen_from_outside(reach),
+        outside: node.outside_status(reach),
         peers: counts.map(|counts| PeerCounts {
             paired: counts.peers_paired,
             online: counts.peers_online,
@@ -118,12 +118,12 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
             bytes: store.size_bytes,
         },
         rss_bytes: process::resident_bytes(),
-        index_bytes: allod_app::index::peek(&api, allod_search::Index::bytes),
+        index_bytes: allod_app::index::peek(&api, allod_search::Index::size_bytes),
         process: std::process::id(),
         role: Word::parse(node.lease.role()),
         shard: node.shard.as_ref().map_or(0, |shard| shard.number()),
         database_awaited_since: awaited.and_then(Time::unless_never),
-        gateway: api.kept::<GatewayUrl>().0.get().cloned(),
+        gateway: api.state::<GatewayUrl>().0.get().cloned(),
         demo: page_of(&api).host().is_demo(),
         last_problem,
     })
@@ -155,7 +155,7 @@ impl EngineStatus {
 }
 
 /// Asks the engine for its part of the status. A brief status leaves out the counts.
-async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> {
+async fn query_engine_status(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> {
     let node = api.node();
     let counts = if is_brief {
         None
@@ -166,14 +166,18 @@ async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> 
             Err(failure) => return Err(failure),
         }
     };
-    let store = node.engine.store().await.ok_or(NodeRefusal::Stopping {})?;
+    let store = node
+        .engine
+        .store_state()
+        .await
+        .ok_or(NodeRefusal::Stopping {})?;
 
     let has_few_peers = counts
         .as_ref()
-        .is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
+        .is_some_and(|counts| (1..=PEERS_SCANNED_MAX).contains(&counts.peers_paired));
     let last_problem = match disk_problem(node) {
         Some(problem) => Some(problem),
-        None if has_few_peers => last_problem(api).await?,
+        None if has_few_peers => last_peer_problem(api).await?,
         None => None,
     };
 
@@ -188,8 +192,8 @@ async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> 
 
 /// Reports a disk that is full or nearly so. A shard's rows are not on this disk.
 fn disk_problem(node: &Node) -> Option<ProblemJson> {
-    let space = Space::under(&node.home)?;
-    if !space.is_short() || node.shard.is_some() {
+    let space = DiskSpace::measure(&node.home)?;
+    if !space.is_low() || node.shard.is_some() {
         return None;
     }
 
@@ -202,7 +206,7 @@ fn disk_problem(node: &Node) -> Option<ProblemJson> {
 }
 
 /// The most recent problem among the peers that are offline.
-async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
+async fn last_peer_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
     let peers = api.output(command::Peers {}).await?;
     let offline = peers.into_iter().filter(|peer| !peer.online);
     let problems = offline.filter_map(|peer| Some((peer.last_problem?, peer.peer)));
@@ -216,7 +220,7 @@ async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
 async fn let_others_reach(api: Api, _: LetOthersReach) -> Reply<ListeningJson> {
     let listen = api
         .node()
-        .to_its_end(|node| async move { node.let_others_reach().await })
+        .run_to_completion(|node| async move { node.listen_on_all_interfaces().await })
         .await?;
     Ok(ListeningJson {
         listen,
@@ -232,12 +236,12 @@ async fn stop(api: Api, _: Stop) -> Reply<StoppedJson> {
 /// Locks the node, and drops what the features cache of the person's data.
 pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     let node = api.node().clone();
-    let locking = node.to_its_end(|node| async move {
+    let locking = node.run_to_completion(|node| async move {
         node.lock().await?;
-        api.kept::<LastViews>().clear();
+        api.state::<LastViews>().clear();
         allod_person::mailboxes::wake(&api);
         allod_person::letters::own_reply::forget_attachments(&api).await;
-        allod_app::books::forget(&api).await;
+        allod_app::books::wipe(&api).await;
         allod_company::customers::roster::forget(&api).await;
         page_of(&api).forget().await;
         Ok(())
@@ -249,11 +253,11 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
 }
 
 /// The key to the vault that a request offers: a passphrase, the 24 words, or nothing.
-fn key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Key, Failure> {
+fn parse_key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<VaultSecret, Failure> {
     match (passphrase, phrase) {
-        (Some(passphrase), None) => Ok(Key::Passphrase(passphrase.wiped())),
-        (None, Some(phrase)) => Ok(Key::Phrase(phrase.wiped())),
-        (None, None) => Ok(Key::None),
+        (Some(passphrase), None) => Ok(VaultSecret::Passphrase(passphrase.into_zeroizing())),
+        (None, Some(phrase)) => Ok(VaultSecret::Phrase(phrase.into_zeroizing())),
+        (None, None) => Ok(VaultSecret::None),
         (Some(_), Some(_)) => Err(bad_parameter(
             "phrase",
             "does not go together with a passphrase",
@@ -261,15 +265,19 @@ fn key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Key, Failur
     }
 }
 
-async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) -> Reply<VaultJson> {
+async fn unlock(
+    api: Api,
+    inside: Option<Extension<InternalRequest>>,
+    request: Unlock,
+) -> Reply<VaultJson> {
     // The page also comes here to end its idle screen, and to check the 24 words.
     if inside.is_none() {
-        api.node().confirm_own_vault()?;
+        api.node().require_local_vault()?;
     }
 
-    let key = key(request.passphrase, request.phrase)?;
+    let key = parse_key(request.passphrase, request.phrase)?;
     api.node()
-        .to_its_end(|node| async move { node.unlock(key).await })
+        .run_to_completion(|node| async move { node.unlock(key).await })
         .await?;
 
     // These features rest while the node is locked.
@@ -277,11 +285,13 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
     allod_person::letters::move_plan::wake(&api);
     allod_person::mailboxes::wake(&api);
     allod_daemon::daily_backups::schedule::wake(&api);
-    allod_app::files::wake(&api);
+    allod_app::files::wake_cleanup(&api);
     allod_app::pairing::retrying::wake(&api);
     tokio::spawn(allod_company::customers::roster::prepare(api.clone()));
-    tokio::spawn(allod_daemon::assistants::summary::sweep(api.clone()));
-    tokio::spawn(allod_app::books::prepare(api));
+    tokio::spawn(allod_daemon::assistants::summary::remove_unused(
+        api.clone(),
+    ));
+    tokio::spawn(allod_app::books::warm_up(api));
 
     Ok(VaultJson {
         vault: VaultState::Open.into(),
@@ -289,13 +299,13 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
 }
 
 async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
-    let old = key(request.old, request.phrase)?;
-    let new = request.next.map(Secret::wiped);
+    let old = parse_key(request.old, request.phrase)?;
+    let new = request.next.map(Secret::into_zeroizing);
     let protection = if new.is_some() { "passphrase" } else { "none" }.to_owned();
 
     let page = page_of(&api);
     api.node()
-        .to_its_end(|node| async move {
+        .run_to_completion(|node| async move {
             node.change_passphrase(old, new.clone()).await?;
             if page.uses_keyring() {
                 // An assistant can write that choice into `page.toml` itself.
@@ -325,19 +335,19 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
             let company_checks = allod_company::checks::examine(&api).await;
             checks.extend(company_checks.unwrap_or_default());
         } else {
-            checks.extend(allod_daemon::daily_backups::routes::examine(&api).await);
+            checks.extend(allod_daemon::daily_backups::routes::check_backups(&api).await);
         }
 
-        checks.extend(crate::limits::examine(&api).await);
+        checks.extend(crate::limits::check_limits(&api).await);
         checks.extend(allod_company::review::examine(&api).await);
-        checks.extend(damaged_company(&api).await);
+        checks.extend(check_shared_rows(&api).await);
     }
     Ok(report(checks))
 }
 
 /// A shard whose shared rows are damaged serves nobody. The other checks ask the engine directly,
 /// and miss that.
-async fn damaged_company(api: &Api) -> Option<Check> {
+async fn check_shared_rows(api: &Api) -> Option<Check> {
     const TIMEOUT: Duration = Duration::from_secs(1);
     // Only a shard has shared rows.
     api.shards()?;
@@ -347,12 +357,12 @@ async fn damaged_company(api: &Api) -> Option<Check> {
         limit: 1,
     });
     let failure = tokio::time::timeout(TIMEOUT, asking).await.ok()?.err()?;
-    (failure.id == "node-database-damaged").then_some(Check::failed("shard", failure))
+    (failure.id == "node-database-damaged").then_some(Check::from_failure("shard", failure))
 }
 
 /// The page of the node that serves this API.
 fn page_of(api: &Api) -> Page {
-    api.kept::<OnceLock<Page>>()
+    api.state::<OnceLock<Page>>()
         .get()
         .cloned()
         .expect("`control::router` sets it before any route runs")
@@ -371,18 +381,18 @@ mod tests {
     async fn a_locked_node_forgets_the_words_that_it_showed() {
         let home = TestHome::new(None);
         let daemon = home.start(&Default::default(), None).await;
-        let api = allod_daemon::api(
+        let api = allod_daemon::build_api(
             Arc::clone(daemon.node()),
             allod_daemon::hooks::HOOKS,
             Default::default(),
         );
-        api.kept::<OnceLock<Page>>()
+        api.state::<OnceLock<Page>>()
             .get_or_init(|| Page::of(&home.dir(), Default::default(), &allod_page::Computer));
-        let shown = api.kept::<LastViews>();
+        let shown = api.state::<LastViews>();
         let id = InvitationId::from_bytes([1; 16]);
         let mut view = shown.last(id, PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
-        shown.keep(id, &view);
+        shown.remember(id, &view);
         drop(lock(api.clone(), Lock::new()).await.unwrap());
         assert!(shown.last(id, PairingStage::Comparing).words.is_empty());
     }

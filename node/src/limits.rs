@@ -7,7 +7,7 @@ use allod_api::{Items, LimitJson, ListLimits};
 use allod_app::{
     index,
     server::{Api, Reply, Routes},
-    shards::Others,
+    shards::OtherShards,
 };
 use allod_core::{doctor::Check, failure::Failure};
 use allod_daemon::HasNode;
@@ -24,7 +24,7 @@ pub fn routes() -> Routes {
 }
 
 /// The limits that this node or shard has reached.
-async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
+async fn collect_reached_limits(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     let mut limits = Vec::new();
     let mut add = |limit: &str, name: String| {
         limits.push(LimitJson {
@@ -53,9 +53,9 @@ async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
 }
 
 /// Lists the limits that any shard has reached, each once.
-async fn limits_reached(api: Api, others: Others, _: ListLimits) -> Reply<Items<LimitJson>> {
-    let mut all = Items::<LimitJson>::all(reached(&api).await?);
-    for (_shard, listed) in others.repeat::<Items<LimitJson>>().await {
+async fn limits_reached(api: Api, others: OtherShards, _: ListLimits) -> Reply<Items<LimitJson>> {
+    let mut all = Items::<LimitJson>::single_page(collect_reached_limits(&api).await?);
+    for (_shard, listed) in others.forward_request::<Items<LimitJson>>().await {
         for item in listed.items {
             let is_same = |known: &LimitJson| known.limit == item.limit && known.name == item.name;
             if !all.items.iter().any(is_same) {
@@ -67,10 +67,10 @@ async fn limits_reached(api: Api, others: Others, _: ListLimits) -> Reply<Items<
 }
 
 /// One failed check for each limit that was reached.
-pub async fn examine(api: &Api) -> Vec<Check> {
-    let limits = reached(api).await.unwrap_or_default();
+pub async fn check_limits(api: &Api) -> Vec<Check> {
+    let limits = collect_reached_limits(api).await.unwrap_or_default();
     limits
         .into_iter()
-        .map(|limit| Check::bad("limits", limit.message()).text("name", limit.name))
+        .map(|limit| Check::problem("limits", limit.message_id()).with_text("name", limit.name))
         .collect()
 }

@@ -10,11 +10,13 @@ use allod_cli::{
     CliCommand as Feature, asks, assistants, backup, demo, markets,
     node::{self, DemoAction, DemoArgs, RunArgs},
     terminal::{
-        Session,
-        asking::{self, passphrase_question},
-        error::{CliError, Done},
-        give_up,
-        screen::{self, Form, is_json, lang, note, remark_line, translate, with_try},
+        Session, cancel_interrupted_command,
+        error::{CliError, CliResult},
+        prompt::{self, passphrase_question},
+        screen::{
+            self, OutputFormat, eprint_line, eprint_line_unless_json, is_json, join_with_hint,
+            lang, translate,
+        },
     },
 };
 use allod_client::{Client, letters};
@@ -29,24 +31,24 @@ use allod_person::companies;
 use allod_platform::{
     desktop, process,
     sandbox::{self, Job},
-    signals::{Farewell, Signals, StopSignal},
+    signals::{ShutdownCause, Signals, StopSignal},
 };
 use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 use tokio::runtime;
 
-use crate::run::{Parts, RunOptions};
+use crate::run::{DaemonConfig, RunOptions};
 
 /// The sandbox jobs, which are all that parses untrusted files.
 pub(crate) static JOBS: [&Job; 9] = [
     &import::confined::RECORDS,
-    &import::mail::HEADS,
-    &import::opening::OPEN,
-    &import::paper::PAPER,
-    &allod_formats::qr::PICTURE,
-    &allod_formats::reply::REPLY,
-    &allod_formats::import::paper::mail::UNWRAP,
+    &import::mail::HEADERS_JOB,
+    &import::opening::OPEN_JOB,
+    &import::paper::PAPER_JOB,
+    &allod_formats::qr::PICTURE_JOB,
+    &allod_formats::reply::REPLY_JOB,
+    &allod_formats::import::paper::mail::UNWRAP_JOB,
     &companies::directory_files::LIST,
-    &letters::WORDS,
+    &letters::EXTRACT_TEXT,
 ];
 
 #[derive(Parser)]
@@ -99,28 +101,28 @@ pub fn main() -> ExitCode {
         typed.push("open".into());
     }
 
-    let form = if usage::names_json(&typed) {
-        Form::Json
+    let form = if usage::has_json_flag(&typed) {
+        OutputFormat::Json
     } else {
-        Form::Text
+        OutputFormat::Text
     };
-    let language = usage::names_lang(&typed).unwrap_or_else(Lang::of_system);
-    screen::set_up(form, language);
+    let language = usage::find_lang_option(&typed).unwrap_or_else(Lang::from_system);
+    screen::init(form, language);
 
     // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
-    let outcome = std::panic::catch_unwind(|| start(typed))
-        .unwrap_or_else(|payload| Err(CliError::internal(words(&payload))));
+    let outcome = std::panic::catch_unwind(|| parse_and_run(typed))
+        .unwrap_or_else(|payload| Err(CliError::internal(panic_message(&payload))));
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            print_ending(&error);
-            ExitCode::from(error.exit())
+            print_error(&error);
+            ExitCode::from(error.exit_code())
         }
     }
 }
 
-fn words(payload: &Box<dyn std::any::Any + Send>) -> String {
+fn panic_message(payload: &Box<dyn std::any::Any + Send>) -> String {
     if let Some(text) = payload.downcast_ref::<String>() {
         return text.clone();
     }
@@ -131,12 +133,14 @@ fn words(payload: &Box<dyn std::any::Any + Send>) -> String {
 }
 
 /// Prints an error on stderr, as two lines or as one JSON object.
-fn print_ending(error: &CliError) {
+fn print_error(error: &CliError) {
     match error {
-        CliError::Failed(failure) if is_json() => note(&plain_json(&failure.json().to_string())),
-        CliError::Failed(failure) => note(&with_try(failure.two_lines(lang()))),
+        CliError::Failed(failure) if is_json() => {
+            eprint_line(&plain_json(&failure.to_json().to_string()))
+        }
+        CliError::Failed(failure) => eprint_line(&join_with_hint(failure.message_and_hint(lang()))),
         CliError::Interrupted | CliError::Terminated(_) => {
-            remark_line(&format!("\n{}", translate("interrupted")))
+            eprint_line_unless_json(&format!("\n{}", translate("interrupted")))
         }
         CliError::Finished | CliError::PipeClosed | CliError::Reported(_) => {}
     }
@@ -151,47 +155,47 @@ fn parse(
 }
 
 /// Parses the arguments, and runs the command that they name.
-fn start(typed: Vec<OsString>) -> Done {
+fn parse_and_run(typed: Vec<OsString>) -> CliResult {
     let lang = lang();
     if usage::asks_for_all_commands(&typed) {
-        return help::all();
+        return help::print_all_commands();
     }
 
     // Formatting the help takes longer than most commands do, so only a line that needs it pays for
     // it.
     let Ok((arguments, matches)) = parse(&mut help::grammar(), &typed) else {
         let mut command = if typed.iter().any(|word| word == "--help") {
-            help::long(lang)
+            help::detailed_command(lang)
         } else {
-            help::command(lang)
+            help::localized_command(lang)
         };
         let error = parse(&mut command, &typed)
             .err()
             .expect("the texts change no rule");
-        return usage::refuse(&error, &typed, &command);
+        return usage::handle_parse_error(&error, &typed, &command);
     };
 
-    let home = home(arguments.home)?;
+    let home = resolve_home(arguments.home)?;
     let session = Session {
-        client: Client::new(&home).speaking(lang),
+        client: Client::new(&home).with_lang(lang),
         home,
         on_interrupt: RefCell::new(None),
     };
     let verb = match arguments.verb {
         CliCommand::Of(verb) => *verb,
-        CliCommand::Completions(args) => return help::completions(args),
-        CliCommand::Man(args) => return help::man(args),
+        CliCommand::Completions(args) => return help::print_completions(args),
+        CliCommand::Man(args) => return help::run_man(args),
     };
 
     if handles_secrets(&verb) {
-        process::keep_out_others().map_err(CliError::internal)?;
+        process::protect_memory().map_err(CliError::internal)?;
     }
 
     match verb {
         Feature::node(node::CliCommand::Run(args)) => run_daemon(&session, args),
         // A market watches for signals itself. Its fetches of sellers' files are not waited for.
         Feature::markets(markets::CliCommand::Market(args)) if args.is_serve() => {
-            let runtime = threads()?;
+            let runtime = multi_thread_runtime()?;
             let outcome = runtime.block_on(markets::market(&session, args));
             runtime.shutdown_background();
             outcome
@@ -218,8 +222,8 @@ fn handles_secrets(verb: &Feature) -> bool {
 }
 
 /// Runs a node in this process until it stops. It watches for signals itself.
-fn run_daemon(session: &Session, args: RunArgs) -> Done {
-    let runtime = threads()?;
+fn run_daemon(session: &Session, args: RunArgs) -> CliResult {
+    let runtime = multi_thread_runtime()?;
     let is_shard =
         Settings::load(&session.home).is_ok_and(|settings| settings.store.postgres.is_some());
     let has_parent = args.first_visit && is_json();
@@ -242,15 +246,15 @@ fn run_daemon(session: &Session, args: RunArgs) -> Done {
     }
 
     match outcome {
-        Ok(Farewell::Interrupted) => Err(CliError::Interrupted),
-        Ok(Farewell::Asked | Farewell::Terminated) => Ok(()),
+        Ok(ShutdownCause::Interrupted) => Err(CliError::Interrupted),
+        Ok(ShutdownCause::Requested | ShutdownCause::Terminated) => Ok(()),
         Err(failure) if has_parent => Err(report_to_parent(&failure)),
         Err(failure) => Err(failure.into()),
     }
 }
 
 /// Runs an ordinary command on one thread, until it is done or a signal ends it.
-fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) -> Done {
+fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
     let runtime = runtime::Builder::new_current_thread()
         .enable_all()
         .build()
@@ -258,8 +262,8 @@ fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) ->
     let outcome = runtime.block_on(async {
         tokio::select! {
             outcome = run_with_hooks(session, verb, matches) => outcome,
-            error = told_to_end() => {
-                give_up(session).await;
+            error = wait_for_stop_signal() => {
+                cancel_interrupted_command(session).await;
                 Err(error)
             }
         }
@@ -272,39 +276,39 @@ fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) ->
 }
 
 /// Runs a command, with the steps for assistants, shards and waiting asks around it.
-async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> Done {
+async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
     let name = matches.subcommand_name().unwrap_or_default();
-    assistants::before(session, name).await?;
-    let is_by_name = shards::before(session, matches).await?;
+    assistants::prompt_for_passphrase_if_needed(session, name).await?;
+    let is_by_name = shards::select_shard(session, matches).await?;
 
     let outcome = verb.run(session).await;
 
-    shards::after(session, &outcome, is_by_name);
-    if outcome.is_ok() && allod_cli::notes(name).reminds {
-        asks::say_waiting(session).await;
+    shards::explain_outcome(session, &outcome, is_by_name);
+    if outcome.is_ok() && allod_cli::notes(name).reminds_of_asks {
+        asks::remind_of_open_asks(session).await;
     }
     outcome
 }
 
 /// Runs `demo`, which never calls the node of the session's home.
-fn run_demo(session: &Session, args: DemoArgs) -> Done {
-    let runtime = threads()?;
+fn run_demo(session: &Session, args: DemoArgs) -> CliResult {
+    let runtime = multi_thread_runtime()?;
     let outcome = match args.action {
         Some(DemoAction::Customer { invitation }) => {
             runtime.block_on(demo::customer::run(session, invitation))
         }
         Some(DemoAction::Host) => runtime
-            .block_on(crate::demo::host())
+            .block_on(crate::demo::run_host())
             .map_err(|failure| report_to_parent(&failure)),
         None => runtime.block_on(async {
             let afterwards = if args.keep {
-                demo::Afterwards::Keep
+                demo::DemoEnding::Keep
             } else {
-                demo::Afterwards::by_default()
+                demo::DemoEnding::from_environment()
             };
             tokio::select! {
                 biased;
-                error = told_to_end() => Err(error),
+                error = wait_for_stop_signal() => Err(error),
                 outcome = demo::run(afterwards) => outcome,
             }
         }),
@@ -319,12 +323,12 @@ fn run_demo(session: &Session, args: DemoArgs) -> Done {
 /// Prints a failure for the command that started this process. With its id and facts, that command
 /// can tell it from others, and say it in the user's language.
 fn report_to_parent(failure: &Failure) -> CliError {
-    note(&serde_json::json!(error_json(failure)).to_string());
-    CliError::Reported(failure.code.exit())
+    eprint_line(&serde_json::json!(error_json(failure)).to_string());
+    CliError::Reported(failure.code.exit_code())
 }
 
 /// Returns when a signal ends the command.
-async fn told_to_end() -> CliError {
+async fn wait_for_stop_signal() -> CliError {
     let Ok(mut signals) = Signals::listen() else {
         return std::future::pending().await;
     };
@@ -337,7 +341,7 @@ async fn told_to_end() -> CliError {
 
 /// The daemon's runtime. It has two threads even on one core, so that answers do not wait for the
 /// network's work.
-fn threads() -> Done<runtime::Runtime> {
+fn multi_thread_runtime() -> CliResult<runtime::Runtime> {
     const THREADS_MIN: usize = 2;
     let threads = std::thread::available_parallelism()
         .map_or(THREADS_MIN, |cores| cores.get().max(THREADS_MIN));
@@ -349,12 +353,12 @@ fn threads() -> Done<runtime::Runtime> {
 }
 
 /// `--home`, else `ALLOD_HOME`, else the platform's data directory.
-fn home(typed: Option<PathBuf>) -> Done<PathBuf> {
+fn resolve_home(typed: Option<PathBuf>) -> CliResult<PathBuf> {
     let named = typed.or_else(|| std::env::var_os("ALLOD_HOME").map(PathBuf::from));
     if let Some(home) = named.filter(|home| !home.as_os_str().is_empty()) {
         return Ok(std::path::absolute(&home).unwrap_or(home));
     }
-    allod_platform::home::usual().ok_or_else(|| CliError::usage("cli-no-home-directory"))
+    allod_platform::home::default_path().ok_or_else(|| CliError::usage("cli-no-home-directory"))
 }
 
 /// Turns the arguments of `run` into the options of a node.
@@ -362,14 +366,14 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
     if let Some(file) = &args.passphrase_file {
-        asking::warn_of_open_file(file);
+        prompt::warn_if_others_can_read(file);
     }
 
     let absolute =
         |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
     let tls_cert = absolute(args.tls_cert);
     let tls_key = absolute(args.tls_key);
-    let parts = Parts {
+    let parts = DaemonConfig {
         gateway: GatewaySettings {
             address: args.gateway,
             tls_cert,
@@ -382,18 +386,18 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         announce: args.announce,
         passphrase: PassphraseSources {
             file: args.passphrase_file,
-            prompt: asking::prompt(passphrase_question(session)),
+            prompt: prompt::passphrase_prompt(passphrase_question(session)),
         },
         locked: args.locked,
         standby: args.standby,
-        waits: None,
+        on_wait: None,
         page: None,
         fence: None,
         make_opener: Box::new(allod_daemon::engine::make_opener),
     };
 
     let mut options = RunOptions {
-        parts,
+        config: parts,
         warn: None,
         json: is_json(),
         lang: lang(),
@@ -408,8 +412,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
 /// Prints the warning about an older copy for the person, since the log is in English and names
 /// nobody.
 fn warn_of_older_copy(peers: &[String]) {
-    note(&with_try(Messages::of(lang()).two_lines(msg!(
-        "doctor-peers-older",
-        peers = peers.join(", ")
-    ))));
+    eprint_line(&join_with_hint(
+        Messages::of(lang()).two_lines(msg!("doctor-peers-older", peers = peers.join(", "))),
+    ));
 }

@@ -30,26 +30,26 @@ use allod_core::{
     computer::COMPUTER,
     event_buffer::EventBuffer,
     failure::{Failure, NodeRefusal},
-    kind::KindWord,
-    lease::{Ended, Lease},
-    limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR, SOCKET},
-    market::clients::Clients,
-    system::reached,
+    kind::ConfiguredKind,
+    lease::{Lease, ShardEnd},
+    limits::{NETWORK_EVENTS_MAX, PREDECESSOR_TIMEOUT, SHUTDOWN_TIMEOUT, SOCKET},
+    market::client_pool::ClientPool,
+    system::wait_for_flag,
 };
 use allod_daemon::{
     LISTENING_WITHIN, MakeOpener, Node,
     background::Background,
-    bridge::{Announced, Bridge, Listening},
+    bridge::{Announced, Bridge, NodeAddresses},
     courier::Couriers,
     driver::{Driver, ThreadExit},
     home_watch::HomeWatch,
-    node::Stages,
-    server::socket::{self, GatewayUrl, Pace, Socket},
+    node::Shutdown,
+    server::socket::{self, ClientLimits, GatewayUrl, Socket},
 };
 use allod_home::{
     Prompt, clock,
     clock::Clock,
-    config::{GatewaySettings, Settings, announced},
+    config::{GatewaySettings, Settings, normalize_announced},
     init, logging,
     passphrase::PassphraseSources,
 };
@@ -57,10 +57,10 @@ use allod_messages::{Lang, Messages};
 use allod_network::NetworkCommand;
 use allod_page::{Computer, framework::Page, server::FirstVisit};
 use allod_platform::{
-    file::shown,
+    file::display_path,
     home::{Home, HomeError, own_user},
     local_socket, process, rng, service,
-    signals::{Farewell, Signals},
+    signals::{ShutdownCause, Signals},
 };
 use allod_protocol::{
     model::refusal::Refusal,
@@ -88,7 +88,7 @@ const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
 
 /// How the daemon is started.
 pub struct RunOptions {
-    pub parts: Parts,
+    pub config: DaemonConfig,
     /// Tells the person at the terminal which peers know a newer copy of this home.
     pub warn: Option<Warn>,
     pub json: bool,
@@ -104,7 +104,7 @@ pub type Warn = Box<dyn FnOnce(&[String]) + Send>;
 pub struct Daemon {
     node: Arc<Node>,
     pub(crate) page: Page,
-    end: oneshot::Receiver<ThreadExit>,
+    engine_exit: oneshot::Receiver<ThreadExit>,
     network: mpsc::Sender<NetworkCommand>,
     serving: JoinHandle<()>,
     /// The gateway's URL and its server, if there is one.
@@ -118,7 +118,7 @@ pub struct Daemon {
 }
 
 /// The inputs of [`Daemon::start`].
-pub struct Parts {
+pub struct DaemonConfig {
     pub home: PathBuf,
     /// Listen addresses that override the settings, unless the list is empty.
     pub listen: Vec<String>,
@@ -132,7 +132,7 @@ pub struct Parts {
     /// Whether it waits for its turn while another node writes its shard.
     pub standby: bool,
     /// Tells the person at the terminal that the start waits for the shard's last writer.
-    pub waits: Option<Box<dyn FnOnce() + Send + Sync>>,
+    pub on_wait: Option<Box<dyn FnOnce() + Send + Sync>>,
     /// The page, if it is already open for a first visit, or is a demo's.
     pub page: Option<Page>,
     /// What confines the node, if it is a demo's.
@@ -143,14 +143,14 @@ pub struct Parts {
 impl Daemon {
     /// Starts a node, and returns when it can answer callers. After a failure nothing is left
     /// running.
-    pub async fn start(parts: Parts) -> Result<Self, Failure> {
-        if init::is_half_made(&parts.home) {
-            return Err(NodeRefusal::HomeHalfMade {
-                home: shown(&parts.home),
+    pub async fn start(parts: DaemonConfig) -> Result<Self, Failure> {
+        if init::is_unfinished(&parts.home) {
+            return Err(NodeRefusal::HomeIncomplete {
+                home: display_path(&parts.home),
             }
             .into());
         }
-        clock::confirm()?;
+        clock::require_after_1970()?;
 
         // The caller's options override the settings.
         let dir = parts.home;
@@ -158,41 +158,44 @@ impl Daemon {
         let announce = if parts.announce.is_empty() {
             settings.announce.clone()
         } else {
-            announced(&parts.announce)?
+            normalize_announced(&parts.announce)?
         };
         if parts.standby && settings.store.postgres.is_none() {
             return Err(NodeRefusal::StandbyWithoutShard {}.into());
         }
         let make_opener = (parts.make_opener)(&settings);
 
-        let home = take(&dir).await?;
+        let home = lock_home(&dir).await?;
         let gateway = bind_gateway(&dir, &settings, parts.gateway).await?;
         let Storage {
             store,
             store_is_new,
-            place: store_file,
+            store_file,
             shard,
             vault_file,
             vault,
             gate,
-            room,
+            disk_watch: room,
             reserve,
         } = match &settings.store.postgres {
-            Some(postgres) => Storage::in_database(&dir, &settings, postgres).await?,
-            None => Storage::in_home(&dir, &settings, parts.passphrase, parts.locked).await?,
+            Some(postgres) => Storage::open_in_database(&dir, &settings, postgres).await?,
+            None => Storage::open_in_home(&dir, &settings, parts.passphrase, parts.locked).await?,
         };
         let lease = match &shard {
-            Some(shard) => Lease::of(COMPUTER, shard.clone()),
+            Some(shard) => Lease::for_shard(COMPUTER, shard.clone()),
             None => Lease::default(),
         };
 
         // Start the network.
         let listen = if parts.listen.is_empty() {
-            settings.listens()
+            settings.listen_addresses()
         } else {
             parts.listen
         };
-        let mut config = network_config(&settings, allod_network::ports::servable(listen));
+        let mut config = network_config(
+            &settings,
+            allod_network::ports::without_unsupported_quic(listen),
+        );
         if parts.fence.is_some() {
             config.noise_prologue = Fence::NOISE_PROLOGUE;
         }
@@ -206,14 +209,14 @@ impl Daemon {
 
         // Start the engine's thread, and the engine too if the vault is open.
         let clock = Clock::start();
-        let outside = allod_daemon::outside_state::Outside::load(&dir);
-        let listening = Listening::announcing(Announced {
+        let outside = allod_daemon::outside_state::OutsideState::load(&dir);
+        let listening = NodeAddresses::announcing(Announced {
             typed: announce,
             forwarded: outside.file().forwarded,
         });
         let run_id = format!("{:x}", clock.now().wall.as_millis());
         let event_buffer = Arc::new(EventBuffer::new(run_id));
-        let markets = Clients::new(COMPUTER, lease.clone());
+        let markets = ClientPool::new(COMPUTER, lease.clone());
         let couriers = Couriers::new(background.handle().clone(), markets.clone());
         let driver = Driver {
             gate: Arc::clone(&gate),
@@ -225,7 +228,7 @@ impl Daemon {
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
             lease: lease.clone(),
-            room,
+            disk_watch: room,
             reserve,
         };
         let (engine, mut engine_exit, _) = driver.start(Handle::current());
@@ -255,8 +258,8 @@ impl Daemon {
             shard: shard.clone(),
             lease,
             make_opener,
-            stages: Stages::default(),
-            turn: Mutex::new(()),
+            shutdown: Shutdown::default(),
+            vault_lock: Mutex::new(()),
         });
 
         // Take over the shard and bind the socket. After a failure, all that was started is
@@ -267,7 +270,7 @@ impl Daemon {
             listen: listen.clone(),
         });
         let taken_over = match &takeover {
-            Some(takeover) => takeover.at_start(parts.standby, parts.waits).await,
+            Some(takeover) => takeover.try_at_start(parts.standby, parts.on_wait).await,
             None => Ok(()),
         };
         let socket = match unlocked {
@@ -285,15 +288,15 @@ impl Daemon {
         };
 
         // Serve the API to the gateway, the page and the control socket.
-        let (mut router, api) = crate::control::router(Arc::clone(&node), page.clone());
+        let (mut router, api) = crate::control::build_router(Arc::clone(&node), page.clone());
         if let Some(fence) = parts.fence {
-            router = fence.around(router);
+            router = fence.wrap(router);
         }
-        let reloads = api.kept();
+        let reloads = api.state();
         let gateway = gateway.map(|listener| spawn_gateway(listener, api, router.clone()));
-        page.set_company(node.settings.kind == KindWord::Vendor);
+        page.set_company(node.settings.kind == ConfiguredKind::Company);
         page.attach(
-            socket::inside(router.clone(), node.stopping()),
+            socket::internal_transport(router.clone(), node.stopping()),
             Arc::clone(&node.gate),
             node.lease.clone(),
         );
@@ -302,21 +305,27 @@ impl Daemon {
             store: store_file,
             vault_file: Arc::clone(&node.vault_file),
             socket: socket_path,
-            socket_gone: socket.gone(),
+            socket_gone: socket.deleted_signal(),
         };
-        let serving = socket::serve(socket, own_user(), router, Pace::default(), node.stopping());
+        let serving = socket::serve(
+            socket,
+            own_user(),
+            router,
+            ClientLimits::default(),
+            node.stopping(),
+        );
         let serving = tokio::spawn(serving);
         page.resume().await;
 
         // A shard waits for its addresses during the takeover instead.
         if takeover.is_none() {
             let has_all = |addresses: &[String]| addresses.len() >= listen.len();
-            node.listening.until(has_all, LISTENING_WITHIN).await;
+            node.listening.wait_until(has_all, LISTENING_WITHIN).await;
         }
         Ok(Self {
             node,
             page,
-            end: engine_exit,
+            engine_exit,
             network,
             serving,
             gateway,
@@ -341,16 +350,16 @@ impl Daemon {
 
     /// Runs until `stop` is called, `shutdown` resolves, the store or engine fails, or the shard is
     /// lost. Then it shuts down in order.
-    pub async fn until(
+    pub async fn run_until(
         mut self,
-        shutdown: impl Future<Output = Farewell>,
-    ) -> Result<Farewell, Failure> {
-        let shard_lost = OptionFuture::from(self.takeover.as_ref().map(Takeover::until_lost));
+        shutdown: impl Future<Output = ShutdownCause>,
+    ) -> Result<ShutdownCause, Failure> {
+        let shard_lost = OptionFuture::from(self.takeover.as_ref().map(Takeover::run_until_lost));
         let outcome = tokio::select! {
             cause = shutdown => Ok(cause),
-            () = reached(self.node.stages.asked.subscribe()) => Ok(Farewell::Asked),
-            exit = &mut self.end => Err(end_failure(exit.unwrap_or_else(|_| thread_gone()))),
-            failure = self.home_watch.lost() => Err(failure),
+            () = wait_for_flag(self.node.shutdown.requested.subscribe()) => Ok(ShutdownCause::Requested),
+            exit = &mut self.engine_exit => Err(exit_failure(exit.unwrap_or_else(|_| thread_gone()))),
+            failure = self.home_watch.wait_until_lost() => Err(failure),
             Some(failure) = shard_lost => Err(failure),
         };
 
@@ -359,16 +368,16 @@ impl Daemon {
         service::report_stopping();
         if outcome.is_err() {
             // Let the page's pending requests get their answers.
-            let _ = timeout(GOODBYE, self.page.answered()).await;
+            let _ = timeout(SHUTDOWN_TIMEOUT, self.page.answered()).await;
         }
         self.page.close().await;
 
         let has_stopped = stop_engine(&self.node, self.takeover.as_ref()).await;
         if outcome.is_ok() {
             let exit = if has_stopped {
-                self.end.await.unwrap_or_else(|_| thread_gone())
+                self.engine_exit.await.unwrap_or_else(|_| thread_gone())
             } else {
-                ThreadExit::Shard(Ended::Stopped)
+                ThreadExit::Shard(ShardEnd::Stopped)
             };
             if let Err(failure) = require_clean_exit(exit) {
                 log_fatal(&failure);
@@ -383,12 +392,12 @@ impl Daemon {
         };
         let couriers_ended = async {
             if has_stopped {
-                self.node.couriers.ended().await;
+                self.node.couriers.wait_until_ended().await;
             }
         };
         tokio::join!(released, couriers_ended);
 
-        let stages = &self.node.stages;
+        let stages = &self.node.shutdown;
         stages
             .engine_stopped
             .send_replace(Some(outcome.clone().map(|_| ())));
@@ -410,7 +419,7 @@ async fn bind_gateway(
     overrides: GatewaySettings,
 ) -> Result<Option<Listener>, Failure> {
     let gateway = settings.gateway.clone().overridden_by(overrides);
-    if gateway.address.is_some() && settings.kind != KindWord::Vendor {
+    if gateway.address.is_some() && settings.kind != ConfiguredKind::Company {
         return Err(Refusal::OnlyCompanies {}.into());
     }
     Ok(Listener::bind(&gateway, dir).await?)
@@ -418,7 +427,7 @@ async fn bind_gateway(
 
 /// Starts the gateway's server. Returns its URL and its task.
 fn spawn_gateway(listener: Listener, api: Api, router: Router) -> (String, JoinHandle<()>) {
-    let gateway_url = api.kept::<GatewayUrl>();
+    let gateway_url = api.state::<GatewayUrl>();
     let url = gateway_url
         .0
         .get_or_init(|| listener.url().to_owned())
@@ -433,8 +442,8 @@ fn spawn_gateway(listener: Listener, api: Api, router: Router) -> (String, JoinH
 async fn engine_start_failure(exit: &mut oneshot::Receiver<ThreadExit>) -> Failure {
     match exit.await {
         Ok(ThreadExit::Store(fault)) => start_failure(fault),
-        Ok(exit) => end_failure(exit),
-        Err(_) => end_failure(ThreadExit::Engine("it did not start".to_owned())),
+        Ok(exit) => exit_failure(exit),
+        Err(_) => exit_failure(ThreadExit::Engine("it did not start".to_owned())),
     }
 }
 
@@ -443,11 +452,11 @@ fn require_clean_exit(exit: ThreadExit) -> Result<(), Failure> {
     match exit {
         ThreadExit::Stopped => Ok(()),
         // All that was acknowledged is durable, so this stop is as good as any.
-        ThreadExit::Shard(Ended::Stopped) => {
+        ThreadExit::Shard(ShardEnd::Stopped) => {
             tracing::warn!("the node stops without an answer from its database");
             Ok(())
         }
-        exit => Err(end_failure(exit)),
+        exit => Err(exit_failure(exit)),
     }
 }
 
@@ -456,11 +465,11 @@ fn log_fatal(failure: &Failure) {
 }
 
 /// Runs a node until it is told to stop.
-pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
+pub async fn run(options: RunOptions) -> Result<ShutdownCause, Failure> {
     logging::start();
     allod_daemon::hardening::harden()?;
     let RunOptions {
-        mut parts,
+        config: mut parts,
         warn,
         json,
         lang,
@@ -470,7 +479,7 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     let warn = warn.unwrap_or_else(|| Box::new(|_| {}));
 
     if !json {
-        parts.waits = Some(Box::new(move || {
+        parts.on_wait = Some(Box::new(move || {
             let text = Messages::of(lang).text("run-awaits-writer");
             // Stderr may be closed.
             let _ = writeln!(io::stderr(), "{text}");
@@ -478,28 +487,28 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     }
 
     let lacks_home =
-        |home: &Path| !home.join(allod_home::config::FILE).exists() || init::is_half_made(home);
+        |home: &Path| !home.join(allod_home::config::FILE).exists() || init::is_unfinished(home);
     if may_visit && lacks_home(&parts.home) {
-        first_visit(&mut parts).await?;
+        run_first_visit(&mut parts).await?;
     }
 
     // Until the node is ready, a signal kills it at once. That is safe, since nothing has been
     // acknowledged.
     let daemon = Daemon::start(parts).await?;
-    let shutdown = farewell(&daemon).map_err(|error| NodeRefusal::Internal {
+    let shutdown = listen_for_shutdown(&daemon).map_err(|error| NodeRefusal::Internal {
         what: format!("no signals can be listened to: {error}"),
     })?;
 
     // Reading the store's files and checking the passphrase used memory that is free again.
     process::give_back_memory();
     // A closed stdout is no reason to stop.
-    let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
+    let _ = print_ready(&daemon, json, lang, &mut io::stdout().lock());
 
     let mut notifiers = Vec::new();
     let in_terminal = io::stdout().is_terminal() && !json;
     if in_terminal {
         let events = Arc::clone(&daemon.node.event_buffer);
-        notifiers.push(tokio::spawn(notice::tell(
+        notifiers.push(tokio::spawn(notice::print_notices(
             events,
             Messages::of(lang),
             locked,
@@ -513,14 +522,14 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
         let nobody_sees_page = !may_visit && !in_terminal;
         notifiers.push(tokio::spawn(daemon.page.clone().speak_up(nobody_sees_page)));
     }
-    notifiers.push(tokio::spawn(warn_of_an_older_copy(
+    notifiers.push(tokio::spawn(warn_when_outdated(
         Arc::clone(daemon.node()),
         warn,
     )));
 
     service::report_ready();
     tracing::info!("ready");
-    let outcome = daemon.until(shutdown).await;
+    let outcome = daemon.run_until(shutdown).await;
     for task in notifiers {
         task.abort();
     }
@@ -529,22 +538,22 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
 
 /// Listens for the signal that stops the node. A person's node has nothing to reload, so every
 /// SIGHUP stops it.
-fn farewell(daemon: &Daemon) -> io::Result<impl Future<Output = Farewell> + use<>> {
+fn listen_for_shutdown(daemon: &Daemon) -> io::Result<impl Future<Output = ShutdownCause> + use<>> {
     let signals = Signals::listen()?;
     let reloads = Arc::clone(&daemon.reloads);
     Ok(match daemon.node.settings.kind {
-        KindWord::Vendor => {
-            Either::Left(signals.farewell_of_server(async move || reloads.order())?)
+        ConfiguredKind::Company => {
+            Either::Left(signals.wait_for_server_shutdown(async move || reloads.order())?)
         }
-        _ => Either::Right(signals.farewell()),
+        _ => Either::Right(signals.wait_for_shutdown()),
     })
 }
 
 /// Warns once, as soon as a peer is known to have seen a newer state of this home.
-async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
+async fn warn_when_outdated(node: Arc<Node>, warn: Warn) {
     loop {
         // The position is taken before the query, so that no event is missed in between.
-        let after = node.event_buffer.newest();
+        let after = node.event_buffer.newest_number();
         if let Ok((status, _)) = node.engine.run(command::Status {}).await
             && !status.older_than.is_empty()
         {
@@ -554,13 +563,13 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
             );
             return warn(&status.older_than);
         }
-        node.event_buffer.next_of("forked", after).await;
+        node.event_buffer.wait_for("forked", after).await;
     }
 }
 
 /// Lets the user create a home on the page, and continues with the passphrase chosen there.
-async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
-    init::confirm_free(&parts.home)?;
+async fn run_first_visit(parts: &mut DaemonConfig) -> Result<(), Failure> {
+    init::require_available(&parts.home)?;
     let (visit, home_created) = FirstVisit::begin();
     let page = Page::of(&parts.home, visit, &Computer);
     let url = page.link().await?;
@@ -581,7 +590,7 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
 }
 
 /// Prints that the node is ready, and where it listens.
-fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
+fn print_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
     if json {
         writeln!(out, "{}", ready_json(daemon))?;
     } else {
@@ -591,8 +600,9 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
 }
 
 fn ready_json(daemon: &Daemon) -> serde_json::Value {
-    let listen = daemon.node.listening();
-    let mut line = json!({ "ready": true, "listen": listen, "socket": shown(daemon.socket()) });
+    let listen = daemon.node.bound_addresses();
+    let mut line =
+        json!({ "ready": true, "listen": listen, "socket": display_path(daemon.socket()) });
 
     let announce = daemon.node.announced();
     if !announce.is_empty() {
@@ -610,7 +620,7 @@ fn print_ready_text(daemon: &Daemon, messages: &Messages, out: &mut dyn Write) -
     if daemon.node.lease.is_standby() {
         writeln!(out, "{}", messages.text("run-stands-by"))?;
     }
-    for address in daemon.node.listening() {
+    for address in daemon.node.bound_addresses() {
         writeln!(out, "  {address}")?;
     }
 
@@ -627,7 +637,7 @@ fn print_ready_text(daemon: &Daemon, messages: &Messages, out: &mut dyn Write) -
 }
 
 /// Locks the home. If a node that is shutting down still holds it, this waits.
-async fn take(dir: &Path) -> Result<Home, Failure> {
+async fn lock_home(dir: &Path) -> Result<Home, Failure> {
     let began = Instant::now();
     loop {
         let error = match Home::open(dir) {
@@ -638,7 +648,7 @@ async fn take(dir: &Path) -> Result<Home, Failure> {
         // A node whose socket still accepts connections is not shutting down.
         let is_holder_stopping = matches!(error, HomeError::InUse { .. })
             && !local_socket::is_listening(&dir.join(SOCKET))
-            && began.elapsed() < PREDECESSOR;
+            && began.elapsed() < PREDECESSOR_TIMEOUT;
         if !is_holder_stopping {
             return Err(error.into());
         }
@@ -660,7 +670,7 @@ fn thread_gone() -> ThreadExit {
 }
 
 /// The failure that a node reports when its engine's thread has ended by itself.
-fn end_failure(exit: ThreadExit) -> Failure {
+fn exit_failure(exit: ThreadExit) -> Failure {
     match exit {
         ThreadExit::Stopped => NodeRefusal::Stopping {}.into(),
         ThreadExit::Store(StoreFault::Full) => NodeRefusal::StoppedFull {}.into(),

@@ -15,13 +15,13 @@
 //! This module only routes events. Pairing, sessions, grants, holdings, asks and jobs each have a
 //! module of their own.
 
-mod blame;
-mod boxes;
+mod applying_rules;
 mod census;
 mod command;
+mod delayed_reads;
 mod denials;
 mod dialling;
-mod first_word;
+mod event_source;
 #[cfg(test)]
 pub(crate) mod fixtures;
 mod former_homes;
@@ -31,16 +31,17 @@ mod hostile;
 mod incoming;
 mod intake;
 mod jobs;
-mod kept;
+mod kept_messages;
 mod limits;
 mod links;
-mod moving;
+mod mailboxes;
+mod moved_peers;
 #[cfg(test)]
 mod new_keys;
+mod pending_replies;
 mod presence;
-mod recalling;
+mod recall_delivery;
 mod resuming;
-mod ruling;
 #[cfg(test)]
 mod strangers;
 mod sync;
@@ -48,7 +49,6 @@ mod sync;
 mod tests;
 mod timers;
 mod visits;
-mod waits;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -56,25 +56,25 @@ use std::{
 };
 
 use allod_crypto::Vault;
-use boxes::Review;
 use census::Census;
-use first_word::FirstWord;
+use delayed_reads::DelayedReads;
 use former_homes::Probes;
-use moving::Search;
+use mailboxes::MailboxReview;
+use moved_peers::Search;
+use pending_replies::PendingReplies;
 use rand_core::CryptoRng;
-use recalling::Recalling;
-use sync::Heard;
-use waits::Waits;
+use recall_delivery::RecallSender;
+use sync::WaitEvent;
 
 use crate::{
     dispatch::cases::wants_contact,
-    engine::blame::Blame,
+    engine::event_source::EventSource,
     exchanges::rekey,
     link::{
         dialler::{DialProblem, Dialler},
         hints::Hints,
         invariants,
-        keeper::{Keeper, PostOutcome, REST},
+        post_scheduler::{POST_DELAY, PostOutcome, PostScheduler},
         session::Sessions,
         shares::{self, Shares},
     },
@@ -83,7 +83,7 @@ use crate::{
         limit::Limit,
         time::{Now, Timestamp},
     },
-    operations::{listing, shared},
+    operations::{feed_updates, shared},
     peer::{
         backlog::Backlog,
         pairing::{Pairings, erase_unconfirmed},
@@ -91,14 +91,14 @@ use crate::{
         relationship::Relationship,
     },
     sharing::{
-        audit::Audit,
+        audit::AuditBuffer,
         reading::ReadCache,
         reassign,
-        usage::{self, Uses},
+        usage::{self, UseCounter},
     },
     step::{
         command::{NodeKind, PeerState},
-        effect::{Channel, Effect, Message, Serves},
+        effect::{BoxAudience, Channel, Effect, Message},
         event::Event,
         job::{Job, ResealStage},
         store::{Batch, StoreResult, View},
@@ -120,8 +120,8 @@ pub struct Step {
 }
 
 impl Step {
-    fn of(mut tx: Tx<'_>) -> Self {
-        let changed = std::mem::take(&mut tx.changed);
+    fn from_tx(mut tx: Tx<'_>) -> Self {
+        let changed = std::mem::take(&mut tx.changed_records);
         let (writes, effects) = tx.finish();
         Self {
             writes,
@@ -160,76 +160,76 @@ impl Settings {
 /// The whole node, without a clock, random source, disk or network.
 pub struct Engine {
     vault: Vault,
-    live: Live,
+    state: EngineState,
 }
 
 /// The engine's state that is not stored.
-struct Live {
+struct EngineState {
     settings: Settings,
     sessions: Sessions,
     dialler: Dialler,
     denials: denials::Denials,
-    keeper: Keeper,
-    recalling: Recalling,
+    post_scheduler: PostScheduler,
+    recall_sender: RecallSender,
     pairings: Pairings,
-    waits: Waits,
-    first_word: FirstWord,
+    replies: PendingReplies,
+    delayed_reads: DelayedReads,
     cache: ReadCache,
     /// What this step has to pass on to the commands that wait.
-    heard: Vec<Heard>,
-    uses: Uses,
-    audit: Audit,
+    wait_events: Vec<WaitEvent>,
+    uses: UseCounter,
+    audit: AuditBuffer,
     hints: Hints,
     probes: Probes,
     /// Keyed by the outbound id of the dial, and later by that of the hello.
     searches: BTreeMap<OutboundId, Search>,
-    listening: Vec<String>,
+    listen_addresses: Vec<String>,
     /// When to tell peers about a change of our listening addresses.
-    settles_at: Option<Duration>,
+    addresses_settle_at: Option<Duration>,
     /// All open links.
     links: BTreeSet<Link>,
     /// The links of peers and of pairings. Only these count when a full company dismisses
     /// customers, so strangers displace nobody.
-    protected: BTreeSet<Link>,
+    protected_links: BTreeSet<Link>,
     /// The links that we opened, and the peers to which we sent a hello over each.
-    dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
+    outbound_links: BTreeMap<Link, BTreeSet<RelationshipId>>,
     /// The links that came through a mailbox of ours, and whom each serves.
-    boxed: BTreeMap<Link, Serves>,
-    review: Option<Review>,
+    mailbox_links: BTreeMap<Link, BoxAudience>,
+    mailbox_review: Option<MailboxReview>,
     /// The outbound requests that decline a pairing, and their links.
     declines: BTreeMap<OutboundId, Link>,
     next_outbound_id: u64,
     /// Whether the network has reported our listening addresses.
     is_network_up: bool,
     /// Whether the store may hold background jobs.
-    jobs: bool,
+    may_have_jobs: bool,
     /// The job that ran most recently.
     last_job: Option<Key>,
-    hints_stale: bool,
+    are_hints_stale: bool,
     /// The cursor of the search for peers that know an outdated address of ours. `None` once the
     /// search is done.
-    looked_through: Option<RelationshipId>,
+    announce_cursor: Option<RelationshipId>,
     rotation: Rotation,
     /// The disk is nearly full, so the remaining space is reserved for our own writes.
-    is_short_of_room: bool,
+    is_disk_low: bool,
     /// The bytes that all peers' entries have written since the disk became nearly full.
     quotas_used_bytes: u64,
     /// The disk is full, and the reserve is kept for revocations.
     is_disk_full: bool,
     /// The next stored deadline.
-    ends_at: Option<Timestamp>,
+    next_deadline: Option<Timestamp>,
     /// When a session next has to renew its head.
     next_renewal: Option<Duration>,
     /// When to check for due key changes, and to send delayed use reports.
     next_rekey: Duration,
     /// When the round of resealing comes to its next bucket. `None` while no bucket waits for it.
-    next_bucket: Option<Duration>,
+    next_reseal: Option<Duration>,
     /// No session is dismissed before this time, because the candidates were busy.
-    dismisses_from: Duration,
+    dismissals_resume_at: Duration,
     /// What each peer has made us send in sessions through markets.
     frame_shares: Shares,
     /// When each of our limits was last reached, and by whom.
-    reached: BTreeMap<Limit, (Timestamp, Option<RelationshipId>)>,
+    reached_limits: BTreeMap<Limit, (Timestamp, Option<RelationshipId>)>,
     /// `None` until the counts are first needed.
     census: Option<Census>,
 }
@@ -257,59 +257,59 @@ impl Engine {
         now: Now,
         rng: &mut dyn CryptoRng,
     ) -> StoreResult<(Self, Step)> {
-        let dialler = Dialler::of(settings.kind, now.running);
-        let live = Live {
+        let dialler = Dialler::new(settings.kind, now.running);
+        let live = EngineState {
             sessions: Sessions::new(settings.kind),
             settings,
             dialler,
             denials: denials::Denials::default(),
-            keeper: Keeper::new(now.running),
-            recalling: Recalling::new(now.running),
+            post_scheduler: PostScheduler::new(now.running),
+            recall_sender: RecallSender::new(now.running),
             pairings: Pairings::default(),
-            waits: Waits::default(),
-            first_word: FirstWord::default(),
+            replies: PendingReplies::default(),
+            delayed_reads: DelayedReads::default(),
             cache: ReadCache::default(),
-            heard: Vec::new(),
-            uses: Uses::default(),
-            audit: Audit::default(),
+            wait_events: Vec::new(),
+            uses: UseCounter::default(),
+            audit: AuditBuffer::default(),
             hints: Hints::default(),
             probes: Probes::default(),
             searches: BTreeMap::new(),
-            listening: Vec::new(),
-            settles_at: None,
+            listen_addresses: Vec::new(),
+            addresses_settle_at: None,
             links: BTreeSet::new(),
-            protected: BTreeSet::new(),
-            dialled: BTreeMap::new(),
-            boxed: BTreeMap::new(),
-            review: Some(Review::FIRST),
+            protected_links: BTreeSet::new(),
+            outbound_links: BTreeMap::new(),
+            mailbox_links: BTreeMap::new(),
+            mailbox_review: Some(MailboxReview::FIRST),
             declines: BTreeMap::new(),
             next_outbound_id: 1,
             is_network_up: false,
-            jobs: true,
+            may_have_jobs: true,
             last_job: None,
-            hints_stale: true,
-            looked_through: None,
+            are_hints_stale: true,
+            announce_cursor: None,
             rotation: Rotation::Idle,
-            is_short_of_room: false,
+            is_disk_low: false,
             quotas_used_bytes: 0,
             is_disk_full: false,
-            ends_at: Some(Timestamp::from_millis(0)),
+            next_deadline: Some(Timestamp::from_millis(0)),
             next_renewal: None,
-            next_rekey: now.running + rekey::LOOK_EVERY,
-            next_bucket: None,
-            dismisses_from: Duration::ZERO,
-            frame_shares: Shares::new(shares::FRAMES),
-            reached: BTreeMap::new(),
+            next_rekey: now.running + rekey::CHECK_INTERVAL,
+            next_reseal: None,
+            dismissals_resume_at: Duration::ZERO,
+            frame_shares: Shares::new(shares::FRAME_RATES),
+            reached_limits: BTreeMap::new(),
             census: None,
         };
 
-        let mut engine = Self { vault, live };
+        let mut engine = Self { vault, state: live };
         let mut tx = Tx::new(view, &engine.vault, rng, now);
         engine
-            .live
-            .take_up(&mut tx)
+            .state
+            .resume_work(&mut tx)
             .map_err(StepError::into_fault)?;
-        let step = Step::of(tx);
+        let step = Step::from_tx(tx);
         Ok((engine, step))
     }
 
@@ -325,40 +325,40 @@ impl Engine {
         view: &dyn View,
     ) -> StoreResult<Step> {
         if matches!(event, Event::Tick | Event::VaultReplaced)
-            && let Some(step) = self.rotate(&event, now, rng, view)?
+            && let Some(step) = self.rotate_key_if_due(&event, now, rng, view)?
         {
             return Ok(step);
         }
 
-        let source = Blame::of(&event, &self.live.sessions);
+        let source = EventSource::from_event(&event, &self.state.sessions);
         let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
-        let outcome = self.live.run_step(event, &mut tx);
-        self.live.heard.clear();
+        let outcome = self.state.run_step(event, &mut tx);
+        self.state.wait_events.clear();
 
         match outcome {
             Ok(()) => {
-                self.live.jobs |= tx.started_job();
-                invariants::hold(&tx)?;
-                let step = Step::of(tx);
-                self.live.cache.forget(&step.writes);
-                self.live.note_protected(&step.effects);
+                self.state.may_have_jobs |= tx.started_job();
+                invariants::check_step(&tx)?;
+                let step = Step::from_tx(tx);
+                self.state.cache.invalidate(&step.writes);
+                self.state.track_protected_links(&step.effects);
                 Ok(step)
             }
             Err(StepError::Fault(fault)) => Err(fault),
             Err(StepError::Refused(refusal)) => Ok(Step {
-                effects: source.refused(refusal),
+                effects: source.refusal_effects(refusal),
                 ..Step::default()
             }),
             Err(StepError::Misbehaved(_)) => {
                 if let Some(link) = source.link()
-                    && let Some(peer) = self.live.sessions.at_link(link)
+                    && let Some(peer) = self.state.sessions.peer_at_link(link)
                 {
-                    self.live
+                    self.state
                         .dialler
-                        .failed(peer, DialProblem::Misbehaved, now, rng);
+                        .record_failure(peer, DialProblem::Misbehaved, now, rng);
                 }
                 Ok(Step {
-                    effects: source.misbehaved(),
+                    effects: source.misbehaviour_effects(),
                     ..Step::default()
                 })
             }
@@ -388,14 +388,14 @@ impl Engine {
         };
 
         let bytes = self
-            .live
+            .state
             .sessions
-            .message(&mut tx, session, answers, outbound_id)?;
+            .build_message(&mut tx, session, answers, outbound_id)?;
         if let Some(bytes) = bytes.as_ref()
             && session.link.is_through_market()
-            && let Some(peer) = self.live.sessions.peer_of(session)
+            && let Some(peer) = self.state.sessions.peer_of(session)
         {
-            self.live
+            self.state
                 .frame_shares
                 .charge(peer, bytes.len(), now.running);
         }
@@ -406,16 +406,16 @@ impl Engine {
     /// that no tick is needed.
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
-        if self.live.rotation == Rotation::Replacing {
+        if self.state.rotation == Rotation::Replacing {
             return None;
         }
-        self.live.next_timer(now)
+        self.state.next_timer(now)
     }
 
     /// How many keys of held grants are in the read cache.
     #[must_use]
-    pub fn cached_keys(&self) -> usize {
-        self.live.cache.keys()
+    pub fn cached_key_count(&self) -> usize {
+        self.state.cache.key_count()
     }
 
     /// The current contents of the vault file, for the driver to write to disk.
@@ -430,27 +430,27 @@ impl Engine {
 
     /// Begins or ends the rotation of a bucket's key if that is due. Such a step writes nothing and
     /// does no other work.
-    fn rotate(
+    fn rotate_key_if_due(
         &mut self,
         event: &Event,
         now: Now,
         rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> StoreResult<Option<Step>> {
-        if self.live.rotation == Rotation::Replacing {
+        if self.state.rotation == Rotation::Replacing {
             if matches!(event, Event::VaultReplaced) {
-                self.live.rotation = Rotation::Idle;
-                self.live.jobs = true;
+                self.state.rotation = Rotation::Idle;
+                self.state.may_have_jobs = true;
             }
             return Ok(None);
         }
-        if !self.live.jobs {
+        if !self.state.may_have_jobs {
             return Ok(None);
         }
 
-        let next = Job::next(
+        let next = Job::load_next(
             &Tx::new(view, &self.vault, &mut *rng, now),
-            self.live.last_job.as_ref(),
+            self.state.last_job.as_ref(),
         )?;
         let Some((_, Job::Reseal { bucket, stage, .. })) = next else {
             return Ok(None);
@@ -467,7 +467,7 @@ impl Engine {
             _ => return Ok(None),
         }
 
-        self.live.rotation = Rotation::Replacing;
+        self.state.rotation = Rotation::Replacing;
         Ok(Some(Step {
             effects: vec![Effect::ReplaceVault],
             ..Step::default()
@@ -475,43 +475,43 @@ impl Engine {
     }
 }
 
-impl Live {
+impl EngineState {
     /// Resumes the work of an earlier run. A company's waiting peers are read later, by the
     /// dialler.
-    fn take_up(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        crate::operations::layout::check(tx)?;
+    fn resume_work(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        crate::operations::layout::require_current(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
-        self.settings.platform.adopt(tx)?;
-        if self.settings.kind == NodeKind::Vendor {
-            listing::take_up(tx)?;
+        self.settings.platform.save(tx)?;
+        if self.settings.kind == NodeKind::Company {
+            feed_updates::prepare(tx)?;
         }
 
         self.probes.next_at = Some(tx.now.running);
-        if Backlog::next(tx, None)?.is_some() {
-            Job::Reread { after: None }.start(tx);
+        if Backlog::next_peer(tx, None)?.is_some() {
+            Job::ApplyBacklogs { after: None }.start(tx);
         }
 
         if self.settings.kind == NodeKind::Person {
             self.resume_relationships(tx)?;
         }
 
-        self.recalling.take_up(tx)?;
-        self.review_boxes(tx)?;
-        Ok(self.pairings.take_up(tx)?)
+        self.recall_sender.resume(tx)?;
+        self.review_mailboxes(tx)?;
+        Ok(self.pairings.load_stored(tx)?)
     }
 
     /// Erases the pairings of a person that were never confirmed, and plans a dial to every other
     /// peer that has an address, unless its relationship is settled.
     fn resume_relationships(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for relationship in Relationship::all(tx)? {
+        for relationship in Relationship::load_all(tx)? {
             if erase_unconfirmed(tx, &relationship, tx.now)? {
                 continue;
             }
 
-            self.denials.take_up(tx, relationship.id)?;
-            usage::totals::take_up(tx, &relationship)?;
+            self.denials.load_notice(tx, relationship.id)?;
+            usage::totals::backfill(tx, &relationship)?;
             if relationship.can_be_dialled() && wants_contact(tx, &relationship)? {
-                self.dialler.want(relationship.id, tx.now.running);
+                self.dialler.add(relationship.id, tx.now.running);
             }
         }
         Ok(())
@@ -519,145 +519,154 @@ impl Live {
 
     /// Handles an event and all that follows from it.
     fn run_step(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.on(event, tx)?;
-        self.follow_up(tx)?;
-        self.audit.keep(tx, self.is_disk_full)?;
+        self.route_event(event, tx)?;
+        self.finish_step(tx)?;
+        self.audit.collect_step(tx, self.is_disk_full)?;
         Ok(())
     }
 
     /// Passes an event to its handler. The outbound id tells whether a dial or a request belongs to
     /// a probe, a search or a recall, so those arms come before the general ones.
-    fn on(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn route_event(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
         match event {
-            Event::Command { ticket, command } => self.counted_command(tx, ticket, command),
+            Event::Command { ticket, command } => {
+                self.run_command_and_count_revision(tx, ticket, command)
+            }
             Event::Tick => self.tick(tx),
             Event::Listening { addresses } => {
-                self.listening(tx, addresses);
+                self.on_listening(tx, addresses);
                 Ok(())
             }
             Event::NetworkChanged => {
-                self.dialler.hurry_all(tx.now.running, tx.rng);
-                self.keeper.plan_all(tx.now.running);
-                self.recalling.keeper.plan_all(tx.now.running);
+                self.dialler.reset_all_backoffs(tx.now.running, tx.rng);
+                self.post_scheduler.reschedule_all(tx.now.running);
+                self.recall_sender.scheduler.reschedule_all(tx.now.running);
                 Ok(())
             }
 
             Event::LinkUp {
                 link,
                 outbound_id: Some(outbound_id),
-            } if self.probes.has(outbound_id) => self.probe_connected(tx, link, outbound_id),
-            Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
-                if self.probes.has(outbound_id) =>
-            {
-                self.probe_ended(tx, outbound_id, None)
+            } if self.probes.contains(outbound_id) => {
+                self.on_probe_connected(tx, link, outbound_id)
             }
-            Event::Answered { outbound_id, bytes } if self.probes.has(outbound_id) => {
-                self.probe_ended(tx, outbound_id, Some(&bytes))
+            Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
+                if self.probes.contains(outbound_id) =>
+            {
+                self.on_probe_ended(tx, outbound_id, None)
+            }
+            Event::Answered { outbound_id, bytes } if self.probes.contains(outbound_id) => {
+                self.on_probe_ended(tx, outbound_id, Some(&bytes))
             }
 
             Event::LinkUp {
                 link,
                 outbound_id: Some(outbound_id),
             } if self.searches.contains_key(&outbound_id) => {
-                self.search_connected(tx, link, outbound_id)
+                self.on_search_connected(tx, link, outbound_id)
             }
             Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
                 if self.searches.contains_key(&outbound_id) =>
             {
-                self.search_ended(tx, outbound_id, None)
+                self.on_search_ended(tx, outbound_id, None)
             }
             Event::Answered { outbound_id, bytes } if self.searches.contains_key(&outbound_id) => {
-                self.search_ended(tx, outbound_id, Some(&bytes))
+                self.on_search_ended(tx, outbound_id, Some(&bytes))
             }
 
             Event::LinkUp {
                 link,
                 outbound_id: Some(outbound_id),
-            } if self.recalling.has(outbound_id) => self.recall_connected(tx, link, outbound_id),
+            } if self.recall_sender.contains(outbound_id) => {
+                self.on_recall_connected(tx, link, outbound_id)
+            }
             Event::DialFailed { outbound_id } | Event::Failed { outbound_id }
-                if self.recalling.has(outbound_id) =>
+                if self.recall_sender.contains(outbound_id) =>
             {
-                self.recall_failed(tx, outbound_id)
+                self.on_recall_failed(tx, outbound_id)
             }
-            Event::Answered { outbound_id, bytes } if self.recalling.has(outbound_id) => {
-                self.recall_answered(tx, outbound_id, &bytes)
+            Event::Answered { outbound_id, bytes } if self.recall_sender.contains(outbound_id) => {
+                self.on_recall_answer(tx, outbound_id, &bytes)
             }
-            Event::Stored { outbound_id } if self.recalling.has(outbound_id) => {
-                self.recall_posted(tx, outbound_id, PostOutcome::Stored)
+            Event::PostStored { outbound_id } if self.recall_sender.contains(outbound_id) => {
+                self.on_recall_post_ended(tx, outbound_id, PostOutcome::Stored)
             }
 
-            Event::LinkUp { link, outbound_id } => self.link_up(tx, link, outbound_id),
+            Event::LinkUp { link, outbound_id } => self.on_link_up(tx, link, outbound_id),
             Event::Called { link, origin } => {
-                self.pairings.called(link, origin);
-                self.link_up(tx, link, None)
+                self.pairings.record_origin(link, origin);
+                self.on_link_up(tx, link, None)
             }
             Event::CalledAtBox { link, serves } => {
-                self.boxed.insert(link, serves);
-                self.link_up(tx, link, None)
+                self.mailbox_links.insert(link, serves);
+                self.on_link_up(tx, link, None)
             }
-            Event::Stored { outbound_id } => self.posted(tx, outbound_id, PostOutcome::Stored),
-            Event::Failed { outbound_id } if self.keeper.has(outbound_id) => {
-                self.posted(tx, outbound_id, PostOutcome::Failed)
+            Event::PostStored { outbound_id } => {
+                self.on_post_ended(tx, outbound_id, PostOutcome::Stored)
             }
-            Event::Collected { peer, post } => self.collected(tx, peer, &post),
-            Event::CollectedAtCounter { post } => self.collect_recall(tx, None, &post),
+            Event::Failed { outbound_id } if self.post_scheduler.contains(outbound_id) => {
+                self.on_post_ended(tx, outbound_id, PostOutcome::Failed)
+            }
+            Event::Collected { peer, post } => self.on_post_collected(tx, peer, &post),
+            Event::CollectedAtCounter { post } => self.receive_posted_recall(tx, None, &post),
             Event::BoxOpened { peer, address } => {
                 if let Some(mut peer) = Relationship::find(tx, peer)? {
-                    peer.box_opened(tx, &address);
+                    peer.mark_box_opened(tx, &address);
                 }
                 Ok(())
             }
             Event::BoxMissing { peer, address } => match Relationship::find(tx, peer)? {
-                Some(mut peer) => Ok(peer.box_missing(tx, &address)?),
+                Some(mut peer) => Ok(peer.handle_missing_box(tx, &address)?),
                 None => Ok(()),
             },
-            Event::LinkDown { link } => self.link_down(tx, link),
-            Event::DialFailed { outbound_id } => self.dial_failed(tx, outbound_id),
+            Event::LinkDown { link } => self.on_link_down(tx, link),
+            Event::DialFailed { outbound_id } => self.on_dial_failed(tx, outbound_id),
             Event::Request {
                 link,
                 exchange,
                 channel: Channel::Pair,
                 bytes,
-            } => self.pair_request(tx, link, exchange, &bytes),
+            } => self.on_pair_request(tx, link, exchange, &bytes),
             Event::Request {
                 link,
                 exchange,
                 channel: Channel::Session,
                 bytes,
-            } => self.session_request(tx, link, exchange, &bytes),
-            Event::Answered { outbound_id, bytes } => self.answered(tx, outbound_id, &bytes),
-            Event::Failed { outbound_id } => self.failed(tx, outbound_id),
-            Event::Hint { bytes, .. } => self.hinted(tx, &bytes),
+            } => self.on_session_request(tx, link, exchange, &bytes),
+            Event::Answered { outbound_id, bytes } => self.on_answer(tx, outbound_id, &bytes),
+            Event::Failed { outbound_id } => self.on_request_failed(tx, outbound_id),
+            Event::Hint { bytes, .. } => self.on_hint(tx, &bytes),
 
-            Event::Room { is_short } => self.room(tx, is_short),
-            Event::Full { is_full } => {
+            Event::DiskLow { is_low: is_short } => self.set_disk_low(tx, is_short),
+            Event::DiskFull { is_full } => {
                 self.is_disk_full = is_full;
                 Ok(())
             }
             Event::VaultReplaced => Ok(()),
             Event::Closing => {
-                self.audit.write(tx)?;
-                self.write_uses(tx)
+                self.audit.flush(tx)?;
+                self.flush_uses(tx)
             }
         }
     }
 
-    fn outbound_id(&mut self) -> OutboundId {
+    fn new_outbound_id(&mut self) -> OutboundId {
         self.next_outbound_id += 1;
         OutboundId(self.next_outbound_id)
     }
 
     /// Stores the uses that were counted in memory, and reports them to their lenders: at once in a
     /// session, or else in a kept message.
-    fn write_uses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for id in self.uses.write(tx)? {
-            if self.sessions.takes_report(id)
+    fn flush_uses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        for id in self.uses.flush(tx)? {
+            if self.sessions.admit_report(id)
                 && let Some(relationship) = Relationship::find(tx, id)?
                 && relationship.state == PeerState::Paired
             {
-                usage::report(tx, &relationship)?;
-            } else if !self.sessions.is_live(id) && tx.has(&Key::boxed(id))? {
-                self.keeper.plan(id, tx.now.running + REST);
+                usage::send_report(tx, &relationship)?;
+            } else if !self.sessions.is_connected(id) && tx.has(&Key::peer_with_boxes(id))? {
+                self.post_scheduler
+                    .schedule(id, tx.now.running + POST_DELAY);
             }
         }
         Ok(())
@@ -665,11 +674,11 @@ impl Live {
 
     /// Subscribes to all hint topics or to none, since any other set would identify this node. A
     /// person dials every peer anyway and needs none.
-    fn subscribe(&mut self, tx: &mut Tx<'_>) {
-        let needs_hints = self.settings.carrier || self.settings.kind == NodeKind::Vendor;
+    fn subscribe_to_hints(&mut self, tx: &mut Tx<'_>) {
+        let needs_hints = self.settings.carrier || self.settings.kind == NodeKind::Company;
         let was_network_up = std::mem::replace(&mut self.is_network_up, true);
         if !was_network_up && needs_hints {
-            tx.effect(Effect::Subscribe {
+            tx.push_effect(Effect::Subscribe {
                 topics: (0..MAILBOXES).collect(),
             });
         }
@@ -677,76 +686,77 @@ impl Live {
 
     /// Ends a step. It sends new entries to connected peers, and dials the others and publishes
     /// hints for them.
-    fn follow_up(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.read_notes(tx)?;
+    fn finish_step(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        self.apply_notes(tx)?;
         for id in tx.take_erased() {
-            self.sessions.drop_peer(id);
-            self.dialler.forget(id);
-            self.pairings.erased(tx, id);
+            self.sessions.remove_peer(id);
+            self.dialler.remove(id);
+            self.pairings.on_relationship_erased(tx, id);
         }
 
-        for (link, request) in self.pairings.take_late() {
+        for (link, request) in self.pairings.take_timeout_declines() {
             if self.links.contains(&link) {
                 self.decline_pairing(tx, link, &request);
             }
         }
 
         self.redial_counters(tx);
-        let received = std::mem::take(&mut tx.received);
+        let received = std::mem::take(&mut tx.received_fields);
         if !received.is_empty() {
-            self.tell_changes(tx, &received, &[])?;
+            self.deliver_changes(tx, &received, &[])?;
         }
 
-        self.tell_those_who_wait(tx)?;
-        self.read_notes(tx)?;
-        self.start_recalls(tx)?;
-        self.follow_ended(tx)?;
-        self.close_invitation_boxes(tx)?;
+        self.dispatch_wait_events(tx)?;
+        self.apply_notes(tx)?;
+        self.schedule_changed_recalls(tx)?;
+        self.clean_up_ended_sessions(tx)?;
+        self.close_invitation_mailboxes(tx)?;
 
-        for id in tx.take_touched() {
+        for id in tx.take_peers_with_news() {
             self.notify_peer(tx, id)?;
         }
-        self.wait_for_posts(tx);
+        self.skip_delayed_posts(tx);
         self.send_sync_requests(tx)?;
 
-        listing::follow(tx)?;
-        shared::follow(tx)?;
-        Ok(self.count(tx)?)
+        feed_updates::apply_writes(tx)?;
+        shared::mark_changed_items(tx)?;
+        Ok(self.update_census(tx)?)
     }
 
     /// Gets a step's changes to a peer: over its session if it is connected, and otherwise by a
     /// kept message, a dial and a hint.
     fn notify_peer(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
-        if let Some(session) = self.sessions.of(id) {
-            self.sessions.want(session);
+        if let Some(session) = self.sessions.newest(id) {
+            self.sessions.request_sync(session);
             if session.link.is_through_market() {
-                self.keeper.plan(id, tx.now.running + REST);
+                self.post_scheduler
+                    .schedule(id, tx.now.running + POST_DELAY);
             }
-            return self.wait_for_vendor(tx, id);
+            return self.add_company_to_waiting_list(tx, id);
         }
 
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
 
-        boxes::tend(tx, &mut relationship)?;
-        self.plan_post(tx, &relationship);
+        mailboxes::update_mailboxes(tx, &mut relationship)?;
+        self.schedule_post(tx, &relationship);
         if relationship.can_be_dialled() {
-            self.dialler.hurry(id, tx.now.running);
-            self.wait_for(tx, &relationship)?;
+            self.dialler.dial_now(id, tx.now.running);
+            self.add_to_waiting_list(tx, &relationship)?;
         }
 
         if relationship.state == PeerState::Paired
-            && let Some((topic, bytes)) = self.hints.send(tx, &relationship)?
+            && let Some((topic, bytes)) = self.hints.make_hint(tx, &relationship)?
         {
-            tx.effect(Effect::Publish { topic, bytes });
+            tx.push_effect(Effect::Publish { topic, bytes });
         }
         Ok(())
     }
 
     /// Sends a sync request in each session that needs one.
     fn send_sync_requests(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for (session, peer, link) in self.sessions.take_wanted() {
+        for (session, peer, link) in self.sessions.take_due_requests() {
             let renews_lease = self
                 .sessions
                 .get_mut(session)
@@ -754,15 +764,15 @@ impl Live {
             if renews_lease && let Some(relationship) = Relationship::find(tx, peer)? {
                 // The head that we send now extends the peer's lease, even if a crash keeps us from
                 // learning that it arrived.
-                crate::peer::log::heard(tx, &relationship)?;
+                crate::peer::log::mark_peer_seen(tx, &relationship)?;
             }
 
-            let outbound_id = self.outbound_id();
+            let outbound_id = self.new_outbound_id();
             let message = Message::Sync {
                 session,
                 outbound_id,
             };
-            tx.effect(Effect::Send {
+            tx.push_effect(Effect::Send {
                 outbound_id,
                 link,
                 channel: Channel::Session,

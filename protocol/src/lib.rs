@@ -74,15 +74,15 @@
 //! let path: FieldPath = "contact/me/city".parse()?;
 //! let paris = Value::parse(Type::Text, "Paris")?;
 //! let input = Input::Typed(paris.clone());
-//! let item = SetItem { path: path.clone(), explicit: None, schema: None, input };
+//! let item = SetItem { path: path.clone(), explicit_type: None, schema_type: None, input };
 //! let set = Set { items: vec![item], about: Vec::new() };
-//! let event = Event::Command { ticket: Ticket(1), command: set.erase() };
+//! let event = Event::Command { ticket: Ticket(1), command: set.into_any() };
 //! let step = engine.handle(event, now, &mut rng, &store)?;
 //! store.commit(&step.writes);
 //!
 //! // The reply to a command is an effect.
 //! let get = Get::new(vec![Path::Field(path)], None);
-//! let event = Event::Command { ticket: Ticket(2), command: get.erase() };
+//! let event = Event::Command { ticket: Ticket(2), command: get.into_any() };
 //! let mut step = engine.handle(event, now, &mut rng, &store)?;
 //! let Some(Effect::Reply { outcome: Ok(reply), .. }) = step.effects.pop() else {
 //!     panic!("the field is set");
@@ -106,6 +106,8 @@
 //! assert_eq!(Value::decode(&amount.encode())?, amount);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+
+#![deny(missing_docs)]
 
 pub mod dispatch;
 pub mod engine;

@@ -4,7 +4,7 @@
 pub mod dialler;
 pub(crate) mod hints;
 pub mod invariants;
-pub(crate) mod keeper;
 pub(crate) mod outgoing;
+pub(crate) mod post_scheduler;
 pub mod session;
 pub(crate) mod shares;

@@ -4,11 +4,11 @@
 pub mod backup;
 pub mod checks;
 pub mod customer_list;
-pub mod dealings;
+pub(crate) mod feed_updates;
 pub mod fulfil;
 pub mod import;
 pub(crate) mod layout;
-pub(crate) mod listing;
+pub mod peer_overview;
 pub mod pruning;
 pub mod restore;
 pub mod review;

@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::writing::{insert, write};
+pub(crate) use self::writing::{insert_record, write_field};
 pub use self::writing::{remove, set};
 use crate::{
     model::{
@@ -30,9 +30,11 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    peer::about::{self, AmongRow, is_companys},
+    peer::subject::{self, SubjectIndexRow, is_company},
     step::{
-        command::{ExportedRecord, FieldView, Listing, Page, RecordView, Removed, Written},
+        command::{
+            ExportedRecord, FieldView, Listing, Page, RecordView, RemovedField, WrittenField,
+        },
         store::{StoreFault, StoreResult},
         table::{Key, Table},
         tx::{StepResult, Tx},
@@ -70,7 +72,7 @@ impl RecordRow {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FieldRow {
     pub(crate) name: FieldName,
-    value: Kept,
+    value: StoredValue,
     pub(crate) version: u64,
     pub(crate) at: Timestamp,
     pub(crate) source: String,
@@ -78,21 +80,21 @@ pub(crate) struct FieldRow {
 
 impl FieldRow {
     /// Its value, unless that has a row of its own.
-    pub(crate) const fn here(&self) -> Option<&Value> {
+    pub(crate) const fn inline_value(&self) -> Option<&Value> {
         match &self.value {
-            Kept::Here(value) => Some(value),
-            Kept::Apart => None,
+            StoredValue::Inline(value) => Some(value),
+            StoredValue::Separate => None,
         }
     }
 }
 
 /// Where a field's value is stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-enum Kept {
+enum StoredValue {
     /// In the record's row.
-    Here(Value),
+    Inline(Value),
     /// In a row of its own, because it is long.
-    Apart,
+    Separate,
 }
 
 /// A superseded version of a field.
@@ -103,11 +105,11 @@ impl Coded for VersionRow {}
 
 /// The last version of a removed record, or of one that stopped being about a peer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct GraveRow {
+struct TombstoneRow {
     last_version: u64,
 }
 
-impl Coded for GraveRow {}
+impl Coded for TombstoneRow {}
 
 /// How many records and fields the store holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -122,7 +124,7 @@ impl Coded for Counts {}
 
 /// A field's value at one version, as lending needs it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Present {
+pub struct VersionedValue {
     /// The value.
     pub value: Value,
     /// Its version.
@@ -132,30 +134,30 @@ pub struct Present {
 }
 
 /// The counts of the store.
-pub fn counts(tx: &Tx<'_>) -> StoreResult<Counts> {
+pub fn load_counts(tx: &Tx<'_>) -> StoreResult<Counts> {
     Ok(tx.get(&Key::meta("counts"))?.unwrap_or_default())
 }
 
-fn key_of(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
+fn key_and_tag(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
     let tag = tx.record_tag(record);
     (Key::record(tx.kind_tag(&record.kind), tag), tag)
 }
 
 /// Reads a record's row, if the record exists.
-pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RecordRow>> {
-    let (key, _) = key_of(tx, record);
-    tx.packed(&key)
+pub(crate) fn find_row(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RecordRow>> {
+    let (key, _) = key_and_tag(tx, record);
+    tx.get_packed(&key)
 }
 
 /// Whether no record had this tag when the step began, and none has it now.
-pub(crate) fn is_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> StoreResult<bool> {
+pub(crate) fn is_tag_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> StoreResult<bool> {
     let was_removed = tx.had_rows(Table::Tombstones)? && tx.has(&Key::tombstone(tag))?;
     Ok(!was_removed && !tx.has_packed::<RecordRow>(&Key::record(kind, tag))?)
 }
 
 /// Reads a record's row, and refuses if there is none.
-fn existing(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordRow> {
-    match row_of(tx, record)? {
+fn require_row(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordRow> {
+    match find_row(tx, record)? {
         Some(row) => Ok(row),
         None => Err(Refusal::NoRecord {
             record: record.to_string(),
@@ -166,12 +168,12 @@ fn existing(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordRow> {
 
 /// Notes that a record stops being about a peer. Its versions up to here were about that peer,
 /// except those just `written`.
-pub(crate) fn changes_hands(
+pub(crate) fn mark_subject_changed(
     tx: &mut Tx<'_>,
     record: &RecordPath,
-    written: &[Written],
+    written: &[WrittenField],
 ) -> StoreResult<()> {
-    let Some(row) = row_of(tx, record)? else {
+    let Some(row) = find_row(tx, record)? else {
         return Ok(());
     };
 
@@ -186,21 +188,21 @@ pub(crate) fn changes_hands(
     };
 
     let key = Key::last_about_another(tx.record_tag(record));
-    tx.put(&key, &GraveRow { last_version });
+    tx.put(&key, &TombstoneRow { last_version });
     Ok(())
 }
 
 /// The last version from the time when a record was about another peer, or 0.
-pub(crate) fn last_about_another(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<u64> {
-    let row: Option<GraveRow> = tx.get(&Key::last_about_another(tx.record_tag(record)))?;
+pub(crate) fn last_version_about_another(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<u64> {
+    let row: Option<TombstoneRow> = tx.get(&Key::last_about_another(tx.record_tag(record)))?;
     Ok(row.map_or(0, |row| row.last_version))
 }
 
 /// The value of this version of a field, which is read from its own row if it is long.
-pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<Value> {
+pub(crate) fn load_value(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<Value> {
     match &field.value {
-        Kept::Here(value) => Ok(value.clone()),
-        Kept::Apart => {
+        StoredValue::Inline(value) => Ok(value.clone()),
+        StoredValue::Separate => {
             let key = Key::long_value(
                 tx.record_tag(&path.record),
                 tx.field_tag(&path.field),
@@ -214,22 +216,22 @@ pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResu
 
 /// A field's current value, if there is one. The built-in field `id` holds the record's id, at
 /// [`ID_VERSION`]. A computed answer has the value that was disclosed last.
-pub fn present(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Option<Present>> {
-    if let Some(answer) = ComputedAnswer::at(path) {
-        return answers::newest(tx, answer, |_, _| true);
+pub fn current_value(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Option<VersionedValue>> {
+    if let Some(answer) = ComputedAnswer::from_path(path) {
+        return answers::find_newest(tx, answer, |_, _| true);
     }
-    let Some(row) = row_of(tx, &path.record)? else {
+    let Some(row) = find_row(tx, &path.record)? else {
         return Ok(None);
     };
-    present_in(tx, &row, &path.field)
+    current_value_in(tx, &row, &path.field)
 }
 
-/// Like [`present`], for a record whose row was already read.
-pub(crate) fn present_in(
+/// Like [`current_value`], for a record whose row was already read.
+pub(crate) fn current_value_in(
     tx: &Tx<'_>,
     row: &RecordRow,
     field: &FieldName,
-) -> StoreResult<Option<Present>> {
+) -> StoreResult<Option<VersionedValue>> {
     if field.is_id() {
         let created_at = row
             .fields
@@ -237,7 +239,7 @@ pub(crate) fn present_in(
             .map(|field| field.at)
             .min()
             .unwrap_or_default();
-        return Ok(Some(Present {
+        return Ok(Some(VersionedValue {
             value: Value::text(row.id.as_str()),
             version: ID_VERSION,
             at: created_at,
@@ -246,8 +248,8 @@ pub(crate) fn present_in(
 
     let path = row.path().field(field.clone());
     match row.fields.iter().find(|candidate| candidate.name == *field) {
-        Some(found) => Ok(Some(Present {
-            value: load(tx, &path, found)?,
+        Some(found) => Ok(Some(VersionedValue {
+            value: load_value(tx, &path, found)?,
             version: found.version,
             at: found.at,
         })),
@@ -256,13 +258,13 @@ pub(crate) fn present_in(
 }
 
 /// A field as it was at one version, unless it was removed since.
-pub(crate) fn at_version(
+pub(crate) fn value_at_version(
     tx: &Tx<'_>,
     path: &FieldPath,
     version: u64,
-) -> StoreResult<Option<Present>> {
-    if let Some(answer) = ComputedAnswer::at(path) {
-        return answers::newest(tx, answer, |_, candidate| candidate == version);
+) -> StoreResult<Option<VersionedValue>> {
+    if let Some(answer) = ComputedAnswer::from_path(path) {
+        return answers::find_newest(tx, answer, |_, candidate| candidate == version);
     }
 
     let superseded_key = Key::version(
@@ -271,19 +273,19 @@ pub(crate) fn at_version(
         version,
     );
     match tx.get::<VersionRow>(&superseded_key)? {
-        Some(VersionRow(field)) => Ok(Some(Present {
-            value: load(tx, path, &field)?,
+        Some(VersionRow(field)) => Ok(Some(VersionedValue {
+            value: load_value(tx, path, &field)?,
             version,
             at: field.at,
         })),
-        None => Ok(present(tx, path)?.filter(|current| current.version == version)),
+        None => Ok(current_value(tx, path)?.filter(|current| current.version == version)),
     }
 }
 
-fn view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<FieldView> {
+fn to_field_view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<FieldView> {
     Ok(FieldView::new(
         path.to_string(),
-        load(tx, path, field)?,
+        load_value(tx, path, field)?,
         field.version,
         field.at,
         field.source.clone(),
@@ -294,15 +296,19 @@ fn view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<FieldVie
 ///
 /// # Errors
 /// [`Refusal::NoRecord`] or [`Refusal::NoField`].
-pub fn field(tx: &Tx<'_>, path: &FieldPath) -> StepResult<FieldView> {
-    let row = existing(tx, &path.record)?;
-    field_of(tx, &row, path)?.ok_or_else(|| no_field(&row, path).into())
+pub fn read_field(tx: &Tx<'_>, path: &FieldPath) -> StepResult<FieldView> {
+    let row = require_row(tx, &path.record)?;
+    find_field_view(tx, &row, path)?.ok_or_else(|| no_field_refusal(&row, path).into())
 }
 
-fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> StoreResult<Option<FieldView>> {
-    let about = about::named(tx, &path.record)?;
+fn find_field_view(
+    tx: &Tx<'_>,
+    row: &RecordRow,
+    path: &FieldPath,
+) -> StoreResult<Option<FieldView>> {
+    let about = subject::subject_name(tx, &path.record)?;
     if path.field.is_id()
-        && let Some(present) = present_in(tx, row, &path.field)?
+        && let Some(present) = current_value_in(tx, row, &path.field)?
     {
         let view = FieldView::new(
             path.to_string(),
@@ -320,13 +326,13 @@ fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> StoreResult<Optio
 
     Ok(Some(FieldView {
         about,
-        ..view(tx, path, found)?
+        ..to_field_view(tx, path, found)?
     }))
 }
 
-fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
+fn no_field_refusal(row: &RecordRow, path: &FieldPath) -> Refusal {
     let name = path.field.as_str();
-    let nearest = suggest::nearest(name, row.fields.iter().map(|field| field.name.as_str()));
+    let nearest = suggest::nearest_name(name, row.fields.iter().map(|field| field.name.as_str()));
     Refusal::NoField {
         record: path.record.to_string(),
         field: name.to_owned(),
@@ -338,15 +344,15 @@ fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
 ///
 /// # Errors
 /// [`Refusal::NoRecord`].
-pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<FieldView>> {
-    let row = existing(tx, record)?;
-    let about = about::named(tx, record)?;
+pub fn read_fields(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<FieldView>> {
+    let row = require_row(tx, record)?;
+    let about = subject::subject_name(tx, record)?;
     let mut views = Vec::with_capacity(row.fields.len());
     for field in &row.fields {
         let path = record.field(field.name.clone());
         views.push(FieldView {
             about: about.clone(),
-            ..view(tx, &path, field)?
+            ..to_field_view(tx, &path, field)?
         });
     }
     Ok(views)
@@ -357,24 +363,24 @@ pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listing
     let Listing { items: rows, next } = list_rows(tx, kind, page)?;
     let items = rows
         .iter()
-        .map(|row| record_view(tx, row))
+        .map(|row| to_record_view(tx, row))
         .collect::<Result<_, _>>()?;
     Ok(Listing { items, next })
 }
 
 /// A page of rows, of one kind or of all.
 fn list_rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listing<RecordRow>> {
-    let found = rows(tx, kind, page)?;
-    Ok(page.cut(found.into_iter(), |row| row.path().to_string()))
+    let found = scan_page(tx, kind, page)?;
+    Ok(page.collect(found.into_iter(), |row| row.path().to_string()))
 }
 
 /// What `list` shows of one record.
-pub fn one(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordView> {
-    let row = existing(tx, record)?;
-    Ok(record_view(tx, &row)?)
+pub fn describe(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordView> {
+    let row = require_row(tx, record)?;
+    Ok(to_record_view(tx, &row)?)
 }
 
-fn record_view(tx: &Tx<'_>, row: &RecordRow) -> StoreResult<RecordView> {
+fn to_record_view(tx: &Tx<'_>, row: &RecordRow) -> StoreResult<RecordView> {
     let record = row.path();
     let field_names = row
         .fields
@@ -387,18 +393,22 @@ fn record_view(tx: &Tx<'_>, row: &RecordRow) -> StoreResult<RecordView> {
         kind: row.kind.clone(),
         fields: field_names,
         at: last_change.unwrap_or_default(),
-        about: about::named(tx, &record)?,
+        about: subject::subject_name(tx, &record)?,
     })
 }
 
 /// Reads one row more than the page holds, so that the caller sees whether there is a next one.
-pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Vec<RecordRow>> {
+pub(crate) fn scan_page(
+    tx: &Tx<'_>,
+    kind: Option<&Kind>,
+    page: &Page,
+) -> StepResult<Vec<RecordRow>> {
     let after = match &page.after {
         Some(cursor) => {
             let record: RecordPath = cursor
                 .parse()
                 .map_err(|error| Refusal::bad_path(cursor, &error))?;
-            let (key, _) = key_of(tx, &record);
+            let (key, _) = key_and_tag(tx, &record);
             Some(key)
         }
         None => None,
@@ -424,9 +434,9 @@ pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<
     Ok(found)
 }
 
-/// Up to `limit` records of a kind, after this one. [`covered`] selects those that a `*` covers for
-/// a peer.
-pub(crate) fn chunk(
+/// Up to `limit` records of a kind, after this one. [`scan_covered`] selects those that a `*`
+/// covers for a peer.
+pub(crate) fn scan_kind(
     tx: &Tx<'_>,
     kind: &Kind,
     after: Option<&RecordPath>,
@@ -436,14 +446,14 @@ pub(crate) fn chunk(
         limit,
         after: after.map(ToString::to_string),
     };
-    let mut rows = rows(tx, Some(kind), &page)?;
+    let mut rows = scan_page(tx, Some(kind), &page)?;
     rows.truncate(limit);
     Ok(rows)
 }
 
 /// Up to `limit` values of each of these columns, from the records that a `*` covers for a peer.
 /// One scan serves all columns, since a peer chooses how many it asks for.
-pub fn columns(
+pub fn read_columns(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
     kind: &Kind,
@@ -455,7 +465,7 @@ pub fn columns(
     let mut columns: Vec<Vec<FieldView>> = vec![Vec::new(); fields.len()];
     let mut after = None;
     loop {
-        let rows = covered(tx, peer, kind, after.as_ref(), ROWS_AT_ONCE)?;
+        let rows = scan_covered(tx, peer, kind, after.as_ref(), ROWS_AT_ONCE)?;
         for row in &rows {
             for (name, views) in fields.iter().copied().zip(&mut columns) {
                 let has_field = name.is_id() || row.fields.iter().any(|field| field.name == *name);
@@ -464,7 +474,7 @@ pub fn columns(
                 }
                 let path = row.path().field(name.clone());
                 if !is_left_out(&path)? {
-                    views.extend(field_of(tx, row, &path)?);
+                    views.extend(find_field_view(tx, row, &path)?);
                 }
             }
         }
@@ -481,7 +491,7 @@ pub fn columns(
 pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing<FieldView>> {
     let record_tag = tx.record_tag(&path.record);
     let field_tag = tx.field_tag(&path.field);
-    let row = existing(tx, &path.record)?;
+    let row = require_row(tx, &path.record)?;
     let current = row.fields.iter().find(|field| field.name == path.field);
     let mut versions: Vec<FieldRow> = tx
         .scan_all::<VersionRow>(&Key::versions_of(record_tag, field_tag))?
@@ -490,7 +500,7 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing
         .collect();
     versions.extend(current.cloned());
     if versions.is_empty() {
-        return Err(no_field(&row, path).into());
+        return Err(no_field_refusal(&row, path).into());
     }
 
     versions.reverse();
@@ -502,28 +512,28 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing
         None => u64::MAX,
     };
     let older = versions.iter().filter(|field| field.version < before);
-    let Listing { items, next } = page.cut(older, |field| field.version.to_string());
+    let Listing { items, next } = page.collect(older, |field| field.version.to_string());
 
     let items = items
         .into_iter()
-        .map(|field| view(tx, path, field))
+        .map(|field| to_field_view(tx, path, field))
         .collect::<Result<_, _>>()?;
     Ok(Listing { items, next })
 }
 
 /// Every field of a record, including its id, with its version.
-pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<Removed>> {
-    let row = existing(tx, record)?;
-    let mut all: Vec<Removed> = row
+pub(crate) fn field_versions(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<RemovedField>> {
+    let row = require_row(tx, record)?;
+    let mut all: Vec<RemovedField> = row
         .fields
         .into_iter()
-        .map(|field| Removed {
+        .map(|field| RemovedField {
             path: record.field(field.name),
             version: field.version,
         })
         .collect();
 
-    all.push(Removed {
+    all.push(RemovedField {
         path: record.field(FieldName::id()),
         version: ID_VERSION,
     });
@@ -547,7 +557,7 @@ pub fn export(
         }
 
         let exported = export_row(tx, row)?;
-        bytes += exported.bytes();
+        bytes += exported.size_bytes();
         items.push(exported);
     }
     Ok(Listing { items, next })
@@ -568,21 +578,21 @@ fn export_row(tx: &Tx<'_>, row: RecordRow) -> StoreResult<ExportedRecord> {
         ]
         .join("/");
         let value = match field.value {
-            Kept::Here(value) => value,
-            Kept::Apart => load(tx, &record.field(field.name.clone()), &field)?,
+            StoredValue::Inline(value) => value,
+            StoredValue::Separate => load_value(tx, &record.field(field.name.clone()), &field)?,
         };
         let field_view = FieldView::new(path, value, field.version, field.at, field.source);
         fields.push((field.name, field_view));
     }
 
-    let about = about::named(tx, &record)?;
+    let about = subject::subject_name(tx, &record)?;
     Ok(ExportedRecord {
         about,
         ..ExportedRecord::new(record, fields)
     })
 }
 
-/// Counts all records and fields by reading them, to check what [`counts`] returns.
+/// Counts all records and fields by reading them, to check what [`load_counts`] returns.
 pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
     let mut counts = Counts::default();
     let mut after = None;
@@ -602,7 +612,7 @@ pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
 
 /// The records of a kind that a `*` covers for a peer, after this one. Without a peer, those that
 /// anybody may have.
-pub(crate) fn covered(
+pub(crate) fn scan_covered(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
     kind: &Kind,
@@ -624,13 +634,13 @@ pub(crate) fn covered(
             kind: kind.clone(),
             id,
         };
-        return Ok(row_of(tx, &record)?.into_iter().collect());
+        return Ok(find_row(tx, &record)?.into_iter().collect());
     }
 
-    if is_companys(tx)? {
+    if is_company(tx)? {
         Ok(scan_about_peer_or_everybody(tx, peer, kind, after, limit)?)
     } else {
-        chunk(tx, kind, after, limit)
+        scan_kind(tx, kind, after, limit)
     }
 }
 
@@ -652,14 +662,18 @@ fn scan_about_peer_or_everybody(
 
     let mut tags = BTreeSet::new();
     for about in subjects {
-        let start = after.map(|record| Key::among(about, kind, record));
-        let rows = tx.scan::<AmongRow>(&Key::kind_among(about, kind), start.as_ref(), limit)?;
+        let start = after.map(|record| Key::record_about(about, kind, record));
+        let rows = tx.scan::<SubjectIndexRow>(
+            &Key::records_of_kind_about(about, kind),
+            start.as_ref(),
+            limit,
+        )?;
         tags.extend(rows.iter().map(|(key, _)| key.indexed_record_tag()));
     }
 
     let missing = || StoreFault::damaged("a record about somebody is missing");
     tags.into_iter()
         .take(limit)
-        .map(|tag| tx.packed(&Key::record(kind, tag))?.ok_or_else(missing))
+        .map(|tag| tx.get_packed(&Key::record(kind, tag))?.ok_or_else(missing))
         .collect()
 }

@@ -89,7 +89,7 @@ fn vault(home: &Path, way: &Way) -> Result<Vault, HomeError> {
         Way::Phrase(words) => {
             locked.unlock_phrase(&Phrase::parse(words).map_err(|_| HomeError::NoPhrase)?)
         }
-        Way::Nothing => locked.unlock_open(),
+        Way::Nothing => locked.unlock_unprotected(),
     }
     .map_err(HomeError::Closed)
 }

@@ -40,7 +40,7 @@ fn lending() -> Pair {
 fn get(pair: &mut Pair, path: &FieldPath) -> Outcome<Vec<command::FieldView>> {
     let paths = vec![Path::Field(path.clone())];
     pair.command(
-        Who::Vendor,
+        Who::Company,
         command::Get::new(paths, Some(prepared::owner())),
     )
 }
@@ -154,11 +154,11 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
         let vault = pair.person.vault();
         let mut rng = rand_core::UnwrapErr(getrandom::SysRng);
         let tx = Tx::new(pair.person.view(), &vault, &mut rng, pair.person.now());
-        let peer = Relationship::named(&tx, &petname(0)).unwrap();
-        let grant = allod_protocol::sharing::grant::Grant::named(&tx, &id).unwrap();
+        let peer = Relationship::resolve(&tx, &petname(0)).unwrap();
+        let grant = allod_protocol::sharing::grant::Grant::find_by_prefix(&tx, &id).unwrap();
         let ours = [
             *peer.id.as_bytes(),
-            *peer.my_log.as_bytes(),
+            *peer.my_first_log.as_bytes(),
             *grant.id.as_bytes(),
         ];
         let ours = [ours, ours.map(|id| *peer.id.scope(id).as_bytes())].concat();
@@ -207,7 +207,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
     .expect("all of it is taken back");
     let refused = get(&mut pair, &field);
     assert!(
-        matches!(refused, Err(Refusal::TakenBack { .. })),
+        matches!(refused, Err(Refusal::GrantRevoked { .. })),
         "{second}: {refused:?}"
     );
 
@@ -218,7 +218,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
         "lent again"
     );
     pair.command(
-        Who::Vendor,
+        Who::Company,
         command::Rename {
             old: prepared::owner(),
             new: "a customer".to_owned(),
@@ -230,7 +230,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
         "the old name leads nowhere"
     );
     pair.command(
-        Who::Vendor,
+        Who::Company,
         command::Rename {
             old: "a customer".to_owned(),
             new: prepared::owner(),
@@ -269,8 +269,8 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
             let mut rng = rand_core::UnwrapErr(getrandom::SysRng);
             let mut tx = Tx::new(pair.vendor.view(), &vault, &mut rng, pair.vendor.now());
             let [owner, stranger] = [prepared::owner(), STRANGER.to_owned()]
-                .map(|name| Relationship::named(&tx, &name).unwrap().id);
-            let held = Grant::open_with(&tx, owner).unwrap();
+                .map(|name| Relationship::resolve(&tx, &name).unwrap().id);
+            let held = Grant::load_open_with(&tx, owner).unwrap();
             let one = held
                 .into_iter()
                 .find(|grant| grant.selectors.len() == SELECTORS_MAX)
@@ -302,7 +302,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
 
             let paths = vec![Path::Field(path(FIELD))];
             let refused = pair.command(
-                Who::Vendor,
+                Who::Company,
                 command::Get::new(paths, Some(STRANGER.to_owned())),
             );
             assert!(

@@ -76,7 +76,7 @@ impl Bundle {
             route_id: reader.array()?,
             log_id: reader.array()?,
         };
-        reader.end()?;
+        reader.expect_end()?;
 
         let is_usable = bundle.verify_key.is_usable()
             && is_contributory(&bundle.agreement)
@@ -94,7 +94,7 @@ impl Bundle {
     }
 
     /// Whether the bundles share a key or an id, which means that one is a reflection of the other.
-    pub(super) fn shares_with(&self, other: &Bundle) -> bool {
+    pub(super) fn shares_key_or_id_with(&self, other: &Bundle) -> bool {
         self.verify_key == other.verify_key
             || self.agreement == other.agreement
             || self.xwing_public == other.xwing_public
@@ -174,7 +174,7 @@ impl BundleSecrets {
         let xwing = Zeroizing::new(reader.array()?);
         let route_id = reader.array()?;
         let log_id = reader.array()?;
-        reader.end()?;
+        reader.expect_end()?;
 
         Ok(BundleSecrets {
             signing: SigningIdentity::from_bytes(&signing),

@@ -34,7 +34,7 @@ use super::{
 use crate::{
     identity::{AgreementIdentity, SigningIdentity},
     key::{SecretKey, ct_eq, hkdf, hmac32, sha256},
-    noise::{Handshake, HandshakeError, Split, Turn},
+    noise::{Handshake, HandshakeError, NoiseRole, Split},
     reader::Reader,
     relationship::{RelationshipSecret, Role},
     seal::{Aad, Domain, OpenError, Padding, open, seal},
@@ -123,11 +123,11 @@ pub struct RelationshipKeys {
 #[derive(Debug)]
 pub struct Paired {
     /// The relationship secret of generation 0.
-    pub rs: RelationshipSecret,
+    pub secret: RelationshipSecret,
     /// Our role in the pairing.
     pub role: Role,
     /// Our secret keys and our ids.
-    pub my: RelationshipKeys,
+    pub my_keys: RelationshipKeys,
     /// The public keys and ids that we sent.
     pub my_bundle: Bundle,
     /// The public keys and ids of the peer.
@@ -143,8 +143,8 @@ pub struct Paired {
 /// cheap to reject.
 pub fn first_message_is_genuine(invitation: &Invitation, first: &[u8]) -> bool {
     let prologue = prologue(&invitation.hash());
-    Handshake::only_to_read(PATTERN, &invitation.psk(), &prologue)
-        .and_then(|mut handshake| handshake.read(first))
+    Handshake::read_only_responder(PATTERN, &invitation.psk(), &prologue)
+        .and_then(|mut handshake| handshake.read_message(first))
         .is_ok_and(|commitment| commitment.len() == 32)
 }
 
@@ -177,7 +177,7 @@ impl Inviter {
         let prologue = prologue(&invitation_hash);
         let handshake = Handshake::new(
             PATTERN,
-            Turn::Second,
+            NoiseRole::Responder,
             &secrets.agreement,
             None,
             &invitation.psk(),
@@ -203,14 +203,14 @@ impl Inviter {
         mut self,
         first: &[u8],
     ) -> Result<(InviterAwaitsThird, Vec<u8>), PairingRefused> {
-        let payload = self.handshake.read(first)?;
+        let payload = self.handshake.read_message(first)?;
         let commitment = payload
             .as_slice()
             .try_into()
             .map_err(|_| PairingRefused::Malformed)?;
 
         let reply = [self.my_bundle.to_bytes().as_slice(), &self.nonce].concat();
-        let second = self.handshake.write(&reply)?;
+        let second = self.handshake.write_message(&reply)?;
         let state = InviterAwaitsThird {
             inviter: self,
             commitment,
@@ -245,7 +245,7 @@ impl InviterAwaitsThird {
             invitation_hash,
         } = self.inviter;
 
-        let payload = handshake.read(third)?;
+        let payload = handshake.read_message(third)?;
         let mut reader = Reader {
             rest: &payload,
             error: PairingRefused::Malformed,
@@ -253,7 +253,7 @@ impl InviterAwaitsThird {
         let their_nonce = reader.array::<NONCE_BYTES>()?;
         let their_bundle_bytes = reader.array::<{ Bundle::BYTES }>()?;
         let for_inviter = reader.array::<CIPHERTEXT_BYTES>()?;
-        reader.end()?;
+        reader.expect_end()?;
 
         if !ct_eq(
             &self.commitment,
@@ -261,7 +261,7 @@ impl InviterAwaitsThird {
         ) {
             return Err(PairingRefused::CommitmentBroken);
         }
-        let their_bundle = their_bundle(&their_bundle_bytes, &handshake, &my_bundle)?;
+        let their_bundle = parse_peer_bundle(&their_bundle_bytes, &handshake, &my_bundle)?;
 
         let secret_for_inviter = secrets.xwing.decapsulate(&for_inviter)?;
         let (for_scanner, secret_for_scanner) =
@@ -269,12 +269,12 @@ impl InviterAwaitsThird {
         let transcript = Transcript {
             split: handshake.finish()?,
             invitation_hash,
-            inviter: my_bundle.to_bytes(),
-            scanner: their_bundle_bytes,
-            for_inviter,
-            for_scanner,
+            inviter_bundle: my_bundle.to_bytes(),
+            scanner_bundle: their_bundle_bytes,
+            ciphertext_for_inviter: for_inviter,
+            ciphertext_for_scanner: for_scanner,
         };
-        let outcome = transcript.outcome(
+        let outcome = transcript.derive_outcome(
             &secret_for_inviter,
             &secret_for_scanner,
             &their_nonce,
@@ -287,17 +287,14 @@ impl InviterAwaitsThird {
             &[for_scanner.as_slice(), &proof].concat(),
             rng,
         );
-        let paired = outcome.paired(
+        let paired = outcome.into_paired(
             Role::Inviter,
             secrets.signing,
             secrets.agreement,
             my_bundle,
             their_bundle,
         );
-        let state = InviterAwaitsFifth {
-            paired,
-            said: transcript,
-        };
+        let state = InviterAwaitsFifth { paired, transcript };
         Ok((state, fourth))
     }
 }
@@ -306,7 +303,7 @@ impl InviterAwaitsThird {
 #[derive(Debug)]
 pub struct InviterAwaitsFifth {
     paired: Paired,
-    said: Transcript,
+    transcript: Transcript,
 }
 
 impl InviterAwaitsFifth {
@@ -316,11 +313,11 @@ impl InviterAwaitsFifth {
     /// # Errors
     /// [`PairingRefused`] if the message, its signature or its MAC is invalid.
     pub fn on_fifth(self, fifth: &[u8]) -> Result<Paired, PairingRefused> {
-        let proof = self.said.open(Role::Scanner, fifth)?;
-        check_proof(
+        let proof = self.transcript.open(Role::Scanner, fifth)?;
+        verify_proof(
             &proof,
             Role::Scanner,
-            &self.paired.rs,
+            &self.paired.secret,
             &self.paired.transcript,
             &self.paired.their_bundle,
         )?;
@@ -348,7 +345,7 @@ impl Scanner {
         let prologue = prologue(&invitation_hash);
         let mut handshake = Handshake::new(
             PATTERN,
-            Turn::First,
+            NoiseRole::Initiator,
             &secrets.agreement,
             None,
             &invitation.psk(),
@@ -356,7 +353,7 @@ impl Scanner {
             rng,
         )?;
         let nonce = fresh_nonce(rng);
-        let first = handshake.write(&commitment(&nonce, &my_bundle.to_bytes()))?;
+        let first = handshake.write_message(&commitment(&nonce, &my_bundle.to_bytes()))?;
 
         let state = ScannerAwaitsSecond {
             handshake,
@@ -393,38 +390,39 @@ impl ScannerAwaitsSecond {
         second: &[u8],
         rng: &mut dyn CryptoRng,
     ) -> Result<(ScannerAwaitsFourth, Vec<u8>), PairingRefused> {
-        let payload = self.handshake.read(second)?;
+        let payload = self.handshake.read_message(second)?;
         let mut reader = Reader {
             rest: &payload,
             error: PairingRefused::Malformed,
         };
         let their_bundle_bytes = reader.array::<{ Bundle::BYTES }>()?;
         let their_nonce = reader.array::<NONCE_BYTES>()?;
-        reader.end()?;
+        reader.expect_end()?;
 
         if !ct_eq(&sha256(&[&their_bundle_bytes]), &self.bundle_hash) {
             return Err(PairingRefused::NotTheInviter);
         }
-        let their_bundle = their_bundle(&their_bundle_bytes, &self.handshake, &self.my_bundle)?;
+        let their_bundle =
+            parse_peer_bundle(&their_bundle_bytes, &self.handshake, &self.my_bundle)?;
 
         let (for_inviter, secret_for_inviter) =
             xwing::encapsulate(&their_bundle.xwing_public, rng)?;
         let my_bundle_bytes = self.my_bundle.to_bytes();
         let third = self
             .handshake
-            .write(&[self.nonce.as_slice(), &my_bundle_bytes, &for_inviter].concat())?;
+            .write_message(&[self.nonce.as_slice(), &my_bundle_bytes, &for_inviter].concat())?;
 
         let transcript = Transcript {
             split: self.handshake.finish()?,
             invitation_hash: self.invitation_hash,
-            inviter: their_bundle_bytes,
-            scanner: my_bundle_bytes,
-            for_inviter,
+            inviter_bundle: their_bundle_bytes,
+            scanner_bundle: my_bundle_bytes,
+            ciphertext_for_inviter: for_inviter,
             // Message 4 brings this ciphertext.
-            for_scanner: [0; CIPHERTEXT_BYTES],
+            ciphertext_for_scanner: [0; CIPHERTEXT_BYTES],
         };
         let state = ScannerAwaitsFourth {
-            said: transcript,
+            transcript,
             secrets: self.secrets,
             my_bundle: self.my_bundle,
             their_bundle,
@@ -439,7 +437,7 @@ impl ScannerAwaitsSecond {
 /// The scanner's state after it revealed its bundle in message 3.
 #[derive(Debug)]
 pub struct ScannerAwaitsFourth {
-    said: Transcript,
+    transcript: Transcript,
     secrets: BundleSecrets,
     my_bundle: Bundle,
     their_bundle: Bundle,
@@ -458,32 +456,35 @@ impl ScannerAwaitsFourth {
         fourth: &[u8],
         rng: &mut dyn CryptoRng,
     ) -> Result<(Paired, Vec<u8>), PairingRefused> {
-        let payload = self.said.open(Role::Inviter, fourth)?;
+        let payload = self.transcript.open(Role::Inviter, fourth)?;
         let mut reader = Reader {
             rest: &payload,
             error: PairingRefused::Malformed,
         };
-        self.said.for_scanner = reader.array()?;
+        self.transcript.ciphertext_for_scanner = reader.array()?;
         let their_proof = reader.rest;
 
-        let secret_for_scanner = self.secrets.xwing.decapsulate(&self.said.for_scanner)?;
-        let outcome = self.said.outcome(
+        let secret_for_scanner = self
+            .secrets
+            .xwing
+            .decapsulate(&self.transcript.ciphertext_for_scanner)?;
+        let outcome = self.transcript.derive_outcome(
             &self.secret_for_inviter,
             &secret_for_scanner,
             &self.my_nonce,
             &self.their_nonce,
         );
-        check_proof(
+        verify_proof(
             their_proof,
             Role::Inviter,
-            &outcome.rs,
+            &outcome.secret,
             &outcome.transcript,
             &self.their_bundle,
         )?;
 
         let proof = outcome.proof(Role::Scanner, &self.secrets.signing);
-        let fifth = self.said.seal(Role::Scanner, &proof, rng);
-        let paired = outcome.paired(
+        let fifth = self.transcript.seal(Role::Scanner, &proof, rng);
+        let paired = outcome.into_paired(
             Role::Scanner,
             self.secrets.signing,
             self.secrets.agreement,
@@ -499,15 +500,15 @@ struct Transcript {
     /// The result of the Noise handshake, in which the scanner is the initiator.
     split: Split,
     invitation_hash: [u8; 32],
-    inviter: [u8; Bundle::BYTES],
-    scanner: [u8; Bundle::BYTES],
-    for_inviter: [u8; CIPHERTEXT_BYTES],
-    for_scanner: [u8; CIPHERTEXT_BYTES],
+    inviter_bundle: [u8; Bundle::BYTES],
+    scanner_bundle: [u8; Bundle::BYTES],
+    ciphertext_for_inviter: [u8; CIPHERTEXT_BYTES],
+    ciphertext_for_scanner: [u8; CIPHERTEXT_BYTES],
 }
 
 impl Transcript {
     /// Derives the relationship secret, the transcript hash and the short authentication string.
-    fn outcome(
+    fn derive_outcome(
         &self,
         secret_for_inviter: &SecretKey,
         secret_for_scanner: &SecretKey,
@@ -515,16 +516,16 @@ impl Transcript {
         inviter_nonce: &[u8; NONCE_BYTES],
     ) -> Outcome {
         let keys_and_ciphertexts = sha256(&[
-            &self.inviter,
-            &self.scanner,
-            &self.for_inviter,
-            &self.for_scanner,
+            &self.inviter_bundle,
+            &self.scanner_bundle,
+            &self.ciphertext_for_inviter,
+            &self.ciphertext_for_scanner,
         ]);
-        let secret = RelationshipSecret::from_key(SecretKey::extract(
+        let secret = RelationshipSecret::from_key(SecretKey::from_hkdf(
             &self.split.hash,
             &[
-                self.split.from_first.expose(),
-                self.split.from_second.expose(),
+                self.split.from_initiator.expose(),
+                self.split.from_responder.expose(),
                 secret_for_inviter.expose(),
                 secret_for_scanner.expose(),
             ],
@@ -534,25 +535,25 @@ impl Transcript {
         let transcript = sha256(&[
             &self.split.hash,
             &self.invitation_hash,
-            &self.inviter,
-            &self.scanner,
-            &self.for_inviter,
-            &self.for_scanner,
+            &self.inviter_bundle,
+            &self.scanner_bundle,
+            &self.ciphertext_for_inviter,
+            &self.ciphertext_for_scanner,
         ]);
 
         let mut sas = [0; SAS_BYTES];
-        let bundles = sha256(&[&self.inviter, &self.scanner]);
-        let info: [&[u8]; 3] = [b"allod/sas-code/1", &bundles, &roles()];
+        let bundles = sha256(&[&self.inviter_bundle, &self.scanner_bundle]);
+        let info: [&[u8]; 3] = [b"allod/sas-code/1", &bundles, &role_bytes()];
         hkdf(&[0; 32], &[scanner_nonce, inviter_nonce], &info, &mut sas);
         Outcome {
-            rs: secret,
+            secret,
             transcript,
             sas: Sas::from_bytes(sas),
         }
     }
 
     fn seal(&self, sender: Role, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
-        let (key, aad) = self.sealing(sender);
+        let (key, aad) = self.message_key_and_aad(sender);
         seal(
             &key,
             Domain::PairingMessage,
@@ -564,16 +565,16 @@ impl Transcript {
     }
 
     fn open(&self, sender: Role, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, OpenError> {
-        let (key, aad) = self.sealing(sender);
+        let (key, aad) = self.message_key_and_aad(sender);
         open(&key, Domain::PairingMessage, &aad, sealed, Padding::None)
     }
 
     /// The key and AAD of message 4 or 5. The split keys themselves go into RS_0 and encrypt
     /// nothing.
-    fn sealing(&self, sender: Role) -> (SecretKey, Vec<u8>) {
+    fn message_key_and_aad(&self, sender: Role) -> (SecretKey, Vec<u8>) {
         let (direction, message) = match sender {
-            Role::Inviter => (&self.split.from_second, 4),
-            Role::Scanner => (&self.split.from_first, 5),
+            Role::Inviter => (&self.split.from_responder, 4),
+            Role::Scanner => (&self.split.from_initiator, 5),
         };
         let key = direction.derive_parts(&[b"allod/pair/message/1", &[message], &self.split.hash]);
         let aad = Aad::new(b"pairing-message")
@@ -588,7 +589,7 @@ opaque_debug!(Transcript);
 
 /// What both sides derive from the transcript.
 struct Outcome {
-    rs: RelationshipSecret,
+    secret: RelationshipSecret,
     transcript: [u8; 32],
     sas: Sas,
 }
@@ -596,14 +597,15 @@ struct Outcome {
 impl Outcome {
     /// Our signature and MAC over the transcript and our role.
     fn proof(&self, role: Role, signing: &SigningIdentity) -> [u8; SIGNATURE_BYTES + MAC_BYTES] {
-        let message = said_by(&self.transcript, role);
+        let message = proof_message(&self.transcript, role);
         let mut proof = [0; SIGNATURE_BYTES + MAC_BYTES];
         proof[..SIGNATURE_BYTES].copy_from_slice(&signing.sign(SIGNATURE_DOMAIN, &message));
-        proof[SIGNATURE_BYTES..].copy_from_slice(&hmac32(&self.rs.confirm_key(role), &[&message]));
+        proof[SIGNATURE_BYTES..]
+            .copy_from_slice(&hmac32(&self.secret.confirm_key(role), &[&message]));
         proof
     }
 
-    fn paired(
+    fn into_paired(
         self,
         role: Role,
         signing: SigningIdentity,
@@ -618,9 +620,9 @@ impl Outcome {
             log_id: my_bundle.log_id,
         };
         Paired {
-            rs: self.rs,
+            secret: self.secret,
             role,
-            my,
+            my_keys: my,
             my_bundle,
             their_bundle,
             sas: self.sas,
@@ -630,7 +632,7 @@ impl Outcome {
 }
 
 /// Verifies the signature and the MAC of the side with this role and bundle.
-fn check_proof(
+fn verify_proof(
     proof: &[u8],
     role: Role,
     secret: &RelationshipSecret,
@@ -643,9 +645,9 @@ fn check_proof(
     };
     let signature = reader.array::<SIGNATURE_BYTES>()?;
     let mac = reader.array::<MAC_BYTES>()?;
-    reader.end()?;
+    reader.expect_end()?;
 
-    let message = said_by(transcript, role);
+    let message = proof_message(transcript, role);
     bundle
         .verify_key
         .verify(SIGNATURE_DOMAIN, &message, &signature)
@@ -657,7 +659,7 @@ fn check_proof(
     }
 }
 
-fn said_by(transcript: &[u8; 32], role: Role) -> [u8; 33] {
+fn proof_message(transcript: &[u8; 32], role: Role) -> [u8; 33] {
     let mut message = [0; 33];
     message[..32].copy_from_slice(transcript);
     message[32] = role.byte();
@@ -666,16 +668,16 @@ fn said_by(transcript: &[u8; 32], role: Role) -> [u8; 33] {
 
 /// Parses the peer's bundle, and checks that its keys are usable, match this handshake, and are not
 /// ours.
-fn their_bundle(
+fn parse_peer_bundle(
     bytes: &[u8; Bundle::BYTES],
     handshake: &Handshake,
     my_bundle: &Bundle,
 ) -> Result<Bundle, PairingRefused> {
     let bundle = Bundle::from_bytes(bytes)?;
-    if handshake.their_static() != Some(bundle.agreement) {
+    if handshake.peer_static_key() != Some(bundle.agreement) {
         return Err(PairingRefused::OtherStaticKey);
     }
-    if bundle.shares_with(my_bundle) {
+    if bundle.shares_key_or_id_with(my_bundle) {
         return Err(PairingRefused::Echo);
     }
     Ok(bundle)
@@ -686,14 +688,14 @@ fn commitment(nonce: &[u8; NONCE_BYTES], bundle: &[u8; Bundle::BYTES]) -> [u8; 3
 }
 
 /// The roles, in the order in which their bundles are hashed.
-fn roles() -> [u8; 2] {
+fn role_bytes() -> [u8; 2] {
     [Role::Inviter.byte(), Role::Scanner.byte()]
 }
 
 fn prologue(invitation_hash: &[u8; 32]) -> [u8; 34] {
     let mut prologue = [0; 34];
     prologue[..32].copy_from_slice(invitation_hash);
-    prologue[32..].copy_from_slice(&roles());
+    prologue[32..].copy_from_slice(&role_bytes());
     prologue
 }
 

@@ -48,7 +48,7 @@ const CHECKSUM_BYTES: usize = 4;
 /// How many bytes at the end of a secret mark an invitation that its inviter finds by name.
 const MARK_BYTES: usize = 4;
 /// How much of an invalid text is quoted in the error.
-const BEGINS_CHARACTERS: usize = 12;
+const QUOTED_CHARACTERS: usize = 12;
 
 /// Why a text is not a usable invitation.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -61,7 +61,7 @@ pub enum InvitationError {
     },
     /// The text is truncated.
     #[error("the end of this invitation is missing")]
-    CutShort,
+    Truncated,
     /// A character, the checksum or a part is invalid.
     #[error("this invitation has wrong characters in it")]
     Damaged,
@@ -183,7 +183,7 @@ impl Invitation {
     ///
     /// The mark is a checksum in the last four bytes of the secret, so older programs read it as
     /// any other invitation.
-    pub fn named(
+    pub fn new_named(
         bundle_hash: [u8; 32],
         ways: impl Into<Ways>,
         expires_unix_s: u64,
@@ -191,7 +191,7 @@ impl Invitation {
     ) -> Result<Invitation, AddressError> {
         let mut secret = Zeroizing::new([0; 32]);
         rng.fill_bytes(secret.as_mut_slice());
-        let mark = mark(&secret);
+        let mark = named_mark(&secret);
         secret[32 - MARK_BYTES..].copy_from_slice(&mark);
         Invitation::with_secret(
             SecretKey::from_bytes(*secret),
@@ -243,7 +243,7 @@ impl Invitation {
     /// # Errors
     /// [`InvitationError`] says whether the text is something else, truncated, damaged or too new.
     pub fn parse(text: &str) -> Result<Invitation, InvitationError> {
-        parse(text, Invitation::from_bytes)
+        parse_text(text, Invitation::from_bytes)
     }
 
     /// Parses the raw bytes from [`Invitation::to_bytes`].
@@ -253,12 +253,12 @@ impl Invitation {
         }
 
         let (version, count_max) = match raw.first() {
-            None => return Err(InvitationError::CutShort),
+            None => return Err(InvitationError::Truncated),
             Some(1) => (1, INVITATION_V1_ADDRESSES_MAX),
             Some(&VERSION) => (VERSION, INVITATION_WAYS_MAX),
             // Every version ends with the checksum, which distinguishes a newer version from a
             // typing mistake.
-            Some(&version) if version > VERSION && has_checksum(raw) => {
+            Some(&version) if version > VERSION && has_valid_checksum(raw) => {
                 return Err(InvitationError::Newer { version });
             }
             Some(_) => return Err(InvitationError::Damaged),
@@ -266,12 +266,12 @@ impl Invitation {
 
         let mut reader = Reader {
             rest: &raw[1..],
-            error: InvitationError::CutShort,
+            error: InvitationError::Truncated,
         };
         let secret = SecretKey::from_bytes(reader.array()?);
         let bundle_hash = reader.array()?;
         let expires_unix_s = u64::from_le_bytes(reader.array()?);
-        let ways = reader.ways_to_end(raw, version, count_max)?;
+        let ways = reader.read_ways_and_checksum(raw, version, count_max)?;
         Ok(Invitation {
             raw: Zeroizing::new(raw.to_vec()),
             secret,
@@ -303,12 +303,12 @@ impl Invitation {
         sha256(&[&self.raw])
     }
 
-    /// The name by which its inviter looks it up, if it was made by [`Invitation::named`]. The name
-    /// reveals nothing about the invitation.
+    /// The name by which its inviter looks it up, if it was made by [`Invitation::new_named`]. The
+    /// name reveals nothing about the invitation.
     pub fn name(&self) -> Option<[u8; 16]> {
         let secret = self.secret.expose();
-        let is_named = ct_eq(&mark(secret), &secret[32 - MARK_BYTES..]);
-        is_named.then(|| beginning(&sha256(&[b"allod/pair/name/1", &self.raw])))
+        let is_named = ct_eq(&named_mark(secret), &secret[32 - MARK_BYTES..]);
+        is_named.then(|| truncate_hash(&sha256(&[b"allod/pair/name/1", &self.raw])))
     }
 
     /// SHA-256 of the inviter's bundle. Only that bundle's owner can answer.
@@ -351,7 +351,7 @@ impl DialAddress {
         }
     }
 
-    fn push(&self, raw: &mut Vec<u8>) {
+    fn encode_into(&self, raw: &mut Vec<u8>) {
         match &self.host {
             Host::Ip4(ip) => {
                 raw.push(4);
@@ -392,7 +392,7 @@ fn is_host_name(name: &str) -> bool {
     name.len() <= HOST_NAME_MAX_BYTES && name.split('.').all(is_label)
 }
 
-fn is_market(url: &[u8]) -> bool {
+fn is_market_url(url: &[u8]) -> bool {
     (1..=255).contains(&url.len()) && url.iter().all(u8::is_ascii_graphic)
 }
 
@@ -414,7 +414,7 @@ impl Ways {
     fn check(&self) -> Result<(), AddressError> {
         self.addresses.iter().try_for_each(DialAddress::check)?;
         for market_box in &self.boxes {
-            if !is_market(market_box.market.as_bytes()) {
+            if !is_market_url(market_box.market.as_bytes()) {
                 return Err(AddressError::Market);
             }
         }
@@ -432,7 +432,7 @@ impl Ways {
         let mut encoded = vec![u8::try_from(count).expect("there are sixteen at most")];
         for address in &self.addresses {
             let mut body = Vec::new();
-            address.push(&mut body);
+            address.encode_into(&mut body);
             push_way(&mut encoded, version, WAY_ADDRESS, &body);
         }
         for market_box in &self.boxes {
@@ -454,7 +454,7 @@ fn push_way(encoded: &mut Vec<u8>, version: u8, kind: u8, body: &[u8]) {
 }
 
 /// Decodes a text that holds only a prefix and Base32, and passes its bytes to `from_bytes`.
-fn parse<T>(
+fn parse_text<T>(
     text: &str,
     from_bytes: fn(&[u8]) -> Result<T, InvitationError>,
 ) -> Result<T, InvitationError> {
@@ -480,25 +480,25 @@ fn parse<T>(
     }
 }
 
-fn beginning<const N: usize>(hash: &[u8; 32]) -> [u8; N] {
+fn truncate_hash<const N: usize>(hash: &[u8; 32]) -> [u8; N] {
     *hash
         .first_chunk()
         .expect("no caller takes more than half of a hash")
 }
 
 /// The checksum that ends the secret of a named invitation.
-fn mark(secret: &[u8; 32]) -> [u8; MARK_BYTES] {
-    beginning(&sha256(&[
+fn named_mark(secret: &[u8; 32]) -> [u8; MARK_BYTES] {
+    truncate_hash(&sha256(&[
         b"allod/pair/named/1",
         &secret[..32 - MARK_BYTES],
     ]))
 }
 
 fn checksum(bytes: &[u8]) -> [u8; CHECKSUM_BYTES] {
-    beginning(&sha256(&[bytes]))
+    truncate_hash(&sha256(&[bytes]))
 }
 
-fn has_checksum(raw: &[u8]) -> bool {
+fn has_valid_checksum(raw: &[u8]) -> bool {
     raw.split_last_chunk::<CHECKSUM_BYTES>()
         .is_some_and(|(bytes, last)| checksum(bytes) == *last)
 }
@@ -506,7 +506,7 @@ fn has_checksum(raw: &[u8]) -> bool {
 fn not_an_invitation(text: &str) -> InvitationError {
     let begins = text
         .chars()
-        .take(BEGINS_CHARACTERS)
+        .take(QUOTED_CHARACTERS)
         .map(|c| if c.is_control() { ' ' } else { c })
         .collect();
     InvitationError::NotAnInvitation { begins }
@@ -551,7 +551,7 @@ fn decode_base32(text: &str) -> Result<(Zeroizing<Vec<u8>>, Tail), InvitationErr
 
 impl Reader<'_, InvitationError> {
     /// Reads the count, the ways and the checksum, which are the end of `raw`.
-    fn ways_to_end(
+    fn read_ways_and_checksum(
         mut self,
         raw: &[u8],
         version: u8,
@@ -565,15 +565,15 @@ impl Reader<'_, InvitationError> {
         let mut ways = Ways::default();
         for _ in 0..count {
             if version == 1 {
-                let address = self.address()?.ok_or(InvitationError::Damaged)?;
+                let address = self.read_address()?.ok_or(InvitationError::Damaged)?;
                 ways.addresses.push(address);
             } else {
-                self.way(&mut ways)?;
+                self.read_way_into(&mut ways)?;
             }
         }
 
         self.array::<CHECKSUM_BYTES>()?;
-        if !self.rest.is_empty() || !has_checksum(raw) {
+        if !self.rest.is_empty() || !has_valid_checksum(raw) {
             return Err(InvitationError::Damaged);
         }
         if ways.check().is_err() {
@@ -586,13 +586,13 @@ impl Reader<'_, InvitationError> {
     }
 
     /// Reads a way of version 2, and adds it unless it is of an unknown kind or form.
-    fn way(&mut self, ways: &mut Ways) -> Result<(), InvitationError> {
+    fn read_way_into(&mut self, ways: &mut Ways) -> Result<(), InvitationError> {
         let kind = self.u8()?;
         let length = usize::from(u16::from_le_bytes(self.array()?));
         let body = self
             .rest
             .split_off(..length)
-            .ok_or(InvitationError::CutShort)?;
+            .ok_or(InvitationError::Truncated)?;
         let mut body = Reader {
             rest: body,
             error: InvitationError::Damaged,
@@ -600,7 +600,7 @@ impl Reader<'_, InvitationError> {
 
         if kind == WAY_BOX {
             if let Some((name, url)) = body.rest.split_first_chunk()
-                && is_market(url)
+                && is_market_url(url)
             {
                 ways.boxes.push(MarketBox {
                     market: String::from_utf8_lossy(url).into(),
@@ -608,20 +608,20 @@ impl Reader<'_, InvitationError> {
                 });
             }
         } else if kind == WAY_ADDRESS
-            && let Some(address) = body.address()?
+            && let Some(address) = body.read_address()?
         {
-            body.end()?;
+            body.expect_end()?;
             ways.addresses.push(address);
         }
         Ok(())
     }
 
     /// Reads an address. `None` if its kind of host or its transport is unknown.
-    fn address(&mut self) -> Result<Option<DialAddress>, InvitationError> {
+    fn read_address(&mut self) -> Result<Option<DialAddress>, InvitationError> {
         let host = match self.u8()? {
             4 => Host::Ip4(Ipv4Addr::from(self.array::<4>()?)),
             6 => Host::Ip6(Ipv6Addr::from(self.array::<16>()?)),
-            1 => Host::Dns(self.host_name()?),
+            1 => Host::Dns(self.read_host_name()?),
             _ => return Ok(None),
         };
         let transport = match self.u8()? {
@@ -636,7 +636,7 @@ impl Reader<'_, InvitationError> {
         }))
     }
 
-    fn host_name(&mut self) -> Result<String, InvitationError> {
+    fn read_host_name(&mut self) -> Result<String, InvitationError> {
         let length = usize::from(self.u8()?);
         String::from_utf8(self.bytes(length)?).map_err(|_| InvitationError::Damaged)
     }

@@ -43,8 +43,8 @@ impl Sas {
             .fold(0_u64, |number, byte| (number << 8) | u64::from(*byte));
         let bits = number >> (u64::from(u8::BITS) * SAS_BYTES as u64 - u64::from(SAS_BITS));
         Sas {
-            emoji: groups(bits, EMOJI_BITS),
-            words: groups(bits, WORD_BITS),
+            emoji: split_into_groups(bits, EMOJI_BITS),
+            words: split_into_groups(bits, WORD_BITS),
         }
     }
 
@@ -62,7 +62,7 @@ impl Sas {
 opaque_debug!(Sas);
 
 /// Cuts the 42 bits into groups, most significant first.
-fn groups<const N: usize>(bits: u64, width: u32) -> [u8; N] {
+fn split_into_groups<const N: usize>(bits: u64, width: u32) -> [u8; N] {
     let mut groups = [0; N];
     for (group, index) in groups.iter_mut().zip(0_u32..) {
         let shifted = bits >> (SAS_BITS - width * (index + 1));

@@ -50,7 +50,7 @@ fn what_was_sealed_opens_at_every_length_around_the_borders() {
         let plaintext: Vec<u8> = (0..length).map(|i| i.to_le_bytes()[0] ^ 0x5a).collect();
         for padding in [Padding::Padme, Padding::None] {
             let sealed = sealed(&plaintext, padding);
-            let body = body_length(length, padding);
+            let body = padded_length(length, padding);
             let chunks = if body <= chunk {
                 1
             } else {
@@ -300,7 +300,7 @@ fn one_body_has_one_sealed_form() {
     let nonce = [9; NONCE_BYTES];
     let (cipher, commitment) =
         committed_cipher(&key(), Domain::Cell, Suite::Chunked, &nonce, &aad_hash);
-    let place = ChunkPlace::new(0, true);
+    let place = ChunkPosition::new(0, true);
     let mut body = b"short".to_vec();
     let tag = encrypt(&cipher, &place.nonce(), &place.aad(&aad_hash), &mut body);
     let forged = [
@@ -320,7 +320,7 @@ fn one_body_has_one_sealed_form() {
         .into_iter()
         .enumerate()
     {
-        let place = ChunkPlace::new(index, bytes == 0);
+        let place = ChunkPosition::new(index, bytes == 0);
         let mut chunk = vec![0; bytes];
         let tag = encrypt(&cipher, &place.nonce(), &place.aad(&aad_hash), &mut chunk);
         forged.extend([chunk.as_slice(), &tag].concat());
@@ -377,7 +377,7 @@ fn padding_that_the_sealer_would_not_have_made_is_refused() {
 fn padded_sizes_are_few_and_never_more_than_an_eighth_too_large() {
     let mut sizes = std::collections::BTreeSet::new();
     for length in 0..100_000 {
-        let body = body_length(length, Padding::Padme);
+        let body = padded_length(length, Padding::Padme);
         assert!(body >= length + LENGTH_BYTES && body >= PADDED_MIN_BYTES);
         assert!(
             body <= PADDED_MIN_BYTES || (body - length - LENGTH_BYTES) * 8 <= length + LENGTH_BYTES
@@ -499,11 +499,11 @@ fn unhex(text: &str) -> Vec<u8> {
 #[test]
 fn messages_are_padded_to_few_sizes_and_open_with_any_number_of_zeros() {
     let sizes = [0, 4_092, 4_093, 16_381, 57_341, 262_141]
-        .map(|length| body_length(length, Padding::Steps));
+        .map(|length| padded_length(length, Padding::Steps));
     assert_eq!(sizes, [4_096, 4_096, 16_384, 57_344, 262_144, 270_336]);
 
     let opened = |padding: &[u8]| {
-        without_padding(
+        strip_padding(
             Zeroizing::new([&[1, 0, 0, 0, 7], padding].concat()),
             Padding::Steps,
         )

@@ -32,13 +32,13 @@ const CONTENT_BYTES: usize = KEY_BYTES + KEY_BYTES + 1 + 1 + KEY_BYTES + BUCKETS
 
 /// The parts of a vault file, still sealed.
 pub(super) struct VaultFile {
-    pub(super) open_slot: OpenSlot,
+    pub(super) unlock_slot: UnlockSlot,
     pub(super) root_slot: Vec<u8>,
     pub(super) content: Vec<u8>,
 }
 
 /// The slot for normal unlocking, as opposed to recovery.
-pub(super) enum OpenSlot {
+pub(super) enum UnlockSlot {
     Clear(SecretKey),
     Passphrase {
         cost: Cost,
@@ -48,7 +48,7 @@ pub(super) enum OpenSlot {
 }
 
 /// The decrypted content of a vault file.
-pub(super) struct ReadContent {
+pub(super) struct VaultContent {
     pub(super) root: Phrase,
     pub(super) index_key: SecretKey,
     pub(super) store_created: bool,
@@ -86,9 +86,9 @@ fn protection_byte(protection: ProtectionKind) -> u8 {
 
 impl VaultFile {
     pub(super) fn protection(&self) -> ProtectionKind {
-        match self.open_slot {
-            OpenSlot::Clear(_) => ProtectionKind::None,
-            OpenSlot::Passphrase { .. } => ProtectionKind::Passphrase,
+        match self.unlock_slot {
+            UnlockSlot::Clear(_) => ProtectionKind::None,
+            UnlockSlot::Passphrase { .. } => ProtectionKind::Passphrase,
         }
     }
 
@@ -100,9 +100,9 @@ impl VaultFile {
         bytes.extend_from_slice(MAGIC);
         bytes.extend_from_slice(&VERSION.to_le_bytes());
         bytes.push(protection_byte(self.protection()));
-        match &self.open_slot {
-            OpenSlot::Clear(key) => bytes.extend_from_slice(key.expose()),
-            OpenSlot::Passphrase { cost, salt, sealed } => {
+        match &self.unlock_slot {
+            UnlockSlot::Clear(key) => bytes.extend_from_slice(key.expose()),
+            UnlockSlot::Passphrase { cost, salt, sealed } => {
                 bytes.extend_from_slice(&cost.memory_kib.to_le_bytes());
                 bytes.extend_from_slice(&cost.passes.to_le_bytes());
                 bytes.extend_from_slice(&cost.lanes.to_le_bytes());
@@ -178,7 +178,7 @@ fn push_optional_key(bytes: &mut Vec<u8>, key: Option<&SecretKey>, before: &[u8]
     bytes.extend_from_slice(key.map_or(&absent, SecretKey::expose).as_slice());
 }
 
-pub(super) fn decode_content(bytes: &[u8]) -> Result<ReadContent, VaultError> {
+pub(super) fn decode_content(bytes: &[u8]) -> Result<VaultContent, VaultError> {
     let mut reader = Reader {
         rest: bytes,
         error: VaultError::Damaged,
@@ -192,9 +192,9 @@ pub(super) fn decode_content(bytes: &[u8]) -> Result<ReadContent, VaultError> {
     let buckets = (0..BUCKETS)
         .map(|_| reader.bucket())
         .collect::<Result<_, _>>()?;
-    reader.end()?;
+    reader.expect_end()?;
 
-    Ok(ReadContent {
+    Ok(VaultContent {
         root,
         index_key,
         store_created,
@@ -210,21 +210,21 @@ impl Reader<'_, VaultError> {
             let passes = self.u32()?;
             let lanes = self.u32()?;
             let cost = Cost::checked(memory_kib, passes, lanes).ok_or(VaultError::Damaged)?;
-            OpenSlot::Passphrase {
+            UnlockSlot::Passphrase {
                 cost,
                 salt: self.array()?,
                 sealed: self.bytes(SEALED_KEY_BYTES)?,
             }
         } else {
-            OpenSlot::Clear(self.key()?)
+            UnlockSlot::Clear(self.key()?)
         };
         let root_slot = self.bytes(SEALED_KEY_BYTES)?;
         let content_bytes = self.u32()? as usize;
         let content = self.bytes(content_bytes)?;
-        self.end()?;
+        self.expect_end()?;
 
         Ok(VaultFile {
-            open_slot,
+            unlock_slot: open_slot,
             root_slot,
             content,
         })

@@ -40,7 +40,7 @@ impl Cost {
     }
 
     /// Derives the key from a passphrase. `None` if the memory cannot be allocated.
-    pub(super) fn stretch(self, passphrase: &[u8], salt: &[u8; 32]) -> Option<SecretKey> {
+    pub(super) fn derive_key(self, passphrase: &[u8], salt: &[u8; 32]) -> Option<SecretKey> {
         let params = Params::new(self.memory_kib, self.passes, self.lanes, Some(32))
             .expect("every cost is the default or was checked against Argon2's bounds");
         let mut blocks = Zeroizing::new(Vec::new());
@@ -69,7 +69,7 @@ pub fn hash_password(password: &[u8], salt: &[u8; 32]) -> Option<[u8; 32]> {
         passes: 3,
         lanes: 1,
     };
-    cost.stretch(password, salt).map(|key| *key.expose())
+    cost.derive_key(password, salt).map(|key| *key.expose())
 }
 
 /// The key that was derived from the passphrase. It is kept while the vault is open.

@@ -97,7 +97,7 @@ fn what_does_not_open_the_vault_is_wrong_and_not_damaged() {
         locked.unlock_phrase(&Phrase::random(&mut home.rng)).err(),
         Some(UnlockError::Wrong)
     );
-    assert_eq!(locked.unlock_open().err(), Some(UnlockError::Wrong));
+    assert_eq!(locked.unlock_unprotected().err(), Some(UnlockError::Wrong));
     assert!(
         locked.unlock_passphrase(PASSPHRASE).is_ok(),
         "a wrong try may be followed by another"
@@ -110,7 +110,7 @@ fn a_store_was_created_only_once_that_was_noted() {
     let noted = |home: &mut Home| {
         Vault::read(&home.file())
             .unwrap()
-            .unlock_open()
+            .unlock_unprotected()
             .unwrap()
             .store_created()
     };
@@ -128,7 +128,7 @@ fn a_vault_without_passphrase_opens_by_itself_and_by_the_phrase() {
         (ProtectionKind::None, ProtectionKind::None)
     );
     assert_eq!(
-        contents(&locked.unlock_open().unwrap()),
+        contents(&locked.unlock_unprotected().unwrap()),
         contents(&home.vault)
     );
     assert_eq!(
@@ -290,7 +290,7 @@ fn a_rotation_keeps_the_old_key_until_it_is_finished() {
     home.vault.begin_rotation(9, &mut home.rng).unwrap();
     assert_eq!(
         home.vault.begin_rotation(9, &mut home.rng),
-        Err(RotationUnderWay { bucket: 9 })
+        Err(RotationInProgress { bucket: 9 })
     );
 
     // This simulates a crash while the file holds both keys.
@@ -364,7 +364,7 @@ fn a_changed_passphrase_shuts_the_old_one_out_and_keeps_the_phrase() {
 
     // The old slot in the new file yields a vault key that no longer opens anything.
     let mut mixed = VaultFile::decode(&file).unwrap();
-    mixed.open_slot = before.open_slot;
+    mixed.unlock_slot = before.unlock_slot;
     let mixed = Vault::read(&mixed.encode()).unwrap();
     assert_eq!(
         mixed.unlock_passphrase(PASSPHRASE).err(),
@@ -373,7 +373,7 @@ fn a_changed_passphrase_shuts_the_old_one_out_and_keeps_the_phrase() {
 
     home.vault.set_passphrase(Protection::None, &mut home.rng);
     let locked = Vault::read(&home.file()).unwrap();
-    assert_eq!(contents(&locked.unlock_open().unwrap()), expected);
+    assert_eq!(contents(&locked.unlock_unprotected().unwrap()), expected);
 }
 
 #[test]
@@ -442,7 +442,7 @@ fn another_implementation_of_argon2_agrees() {
         lanes: 1,
     };
     let key = cost
-        .stretch(b"password", b"somesaltsomesaltsomesaltsomesalt")
+        .derive_key(b"password", b"somesaltsomesaltsomesaltsomesalt")
         .unwrap();
     let expected = "a6d7d4f69797ffaefa877a4a6a874a606139e0952176d7bae3e7dccef2253fd4";
     assert_eq!(data_encoding::HEXLOWER.encode(key.expose()), expected);

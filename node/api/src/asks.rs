@@ -5,7 +5,7 @@ use std::time::Duration;
 pub use allod_protocol::step::command::AskDirection as AskWay;
 use allod_protocol::{
     model::{path::Selector, purpose::Purpose, time::Timestamp, value::Type},
-    sharing::ask_everybody::{Recipients, Round, Stage},
+    sharing::ask_everybody::{Round, Stage, Tally},
     step::command::{Answer, AskState, AskView, Delivery, Mode},
 };
 
@@ -146,7 +146,7 @@ json_structs! {
         selector: String = asked.0.to_string(),
         required: bool = asked.1,
         /// It is lent only if the answer names it.
-        delicate?: bool = asked.0.is_delicate(),
+        delicate?: bool = asked.0.is_sensitive(),
     }
 
     /// An ask, and what would leave if it were answered in full.
@@ -209,11 +209,11 @@ json_structs! {
 impl RoundJson {
     /// A round without its start. `selectors` are the required ones and the optional ones.
     #[must_use]
-    pub fn of(
+    pub fn new(
         state: RoundState,
         selectors: [Vec<Selector>; 2],
         purpose: &Purpose,
-        tally: Recipients,
+        tally: Tally,
     ) -> Self {
         Self {
             state: state.into(),
@@ -229,7 +229,7 @@ impl RoundJson {
 
     /// The newest round of the company, from the last round of each shard.
     #[must_use]
-    pub fn of_all(mut rounds: Vec<(u8, Self)>) -> Self {
+    pub fn merge_shards(mut rounds: Vec<(u8, Self)>) -> Self {
         rounds.sort_by_key(|(_, round)| round.began);
         let (_, mut total) = rounds.pop().unwrap_or_default();
         for (shard, round) in rounds {
@@ -264,7 +264,7 @@ impl RoundJson {
     }
 
     /// The message id and the count of each group that is not asked and not empty.
-    pub fn passed_over(&self) -> impl Iterator<Item = (&'static str, u64)> {
+    pub fn skipped_groups(&self) -> impl Iterator<Item = (&'static str, u64)> {
         let groups = [
             ("ask-everybody-lending", self.lending),
             ("ask-everybody-waiting", self.waiting),
@@ -282,7 +282,7 @@ impl From<Round> for RoundJson {
         let began = Some(Time(round.began));
         Self {
             began,
-            ..Self::of(
+            ..Self::new(
                 round.stage.into(),
                 [question.required, question.optional],
                 &question.purpose,

@@ -130,14 +130,14 @@ json_structs! {
 impl MarketBackupJson {
     /// Whether it holds the home as it is, or nothing is known that prevents its renewal.
     #[must_use]
-    pub fn is_kept_up(&self) -> bool {
+    pub fn is_healthy(&self) -> bool {
         use MarketBackupState::{Behind, Checking, Current};
         matches!(self.state.known(), Some(Checking | Current | Behind))
     }
 
     /// The id of the sentence about it, which takes the facts `market` and `kept`.
     #[must_use]
-    pub fn message(&self) -> String {
+    pub fn message_id(&self) -> String {
         let id = match &self.state {
             Word::Known(MarketBackupState::Off) => "market-backup-off",
             Word::Known(MarketBackupState::Checking) => "market-backup-checking",

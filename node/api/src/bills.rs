@@ -127,8 +127,8 @@ json_structs! {
         title: String,
         /// `bill`, `credit_note` or `other`, unless the person typed something else.
         category: String,
-        /// `reminder`, `correction`, an `announcement` by mail, a `price_notice`, or a mail or file
-        /// that is `unread`.
+        /// `reminder`, `correction`, an `announcement` by mail, a `find_price_notice`, or a mail or
+        /// file that is `unread`.
         subtype?: Option<Subtype> as Option<String>,
         /// The register's name of its sender. For a file, that of the printed seller if the
         /// register has it.
@@ -256,7 +256,7 @@ impl DocumentJson {
     }
 
     /// The value of a field that can be corrected, as the API takes it.
-    pub fn value(&self, name: &str) -> Option<&str> {
+    pub fn field_value(&self, name: &str) -> Option<&str> {
         match name {
             "amount" => self.amount.as_deref(),
             "payable" => self.payable.as_deref(),
@@ -345,5 +345,5 @@ json_enums! {
 
 /// Whether a sender writes through a mailing service, at which anybody can choose the same name.
 pub fn is_shared_sender(sender: &str) -> bool {
-    sender.contains(" via @") || allod_formats::import::mail::is_mailer(sender)
+    sender.contains(" via @") || allod_formats::import::mail::is_mailing_service(sender)
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use allod_protocol::{
-    exchanges::{breach::View, rules::sort_of},
+    exchanges::{breach::BreachView, rules::category_of},
     model::time::Timestamp,
 };
 
@@ -56,14 +56,14 @@ json_structs! {
     }
 }
 
-impl From<View> for BreachJson {
-    fn from(view: View) -> Self {
+impl From<BreachView> for BreachJson {
+    fn from(view: BreachView) -> Self {
         let breach = view.breach;
-        let grants = breach.touched.iter().map(|(grant, _)| grant);
-        let selectors = breach.touched.iter().map(|(_, selector)| selector);
+        let grants = breach.affected.iter().map(|(grant, _)| grant);
+        let selectors = breach.affected.iter().map(|(_, selector)| selector);
         let advice = selectors
             .clone()
-            .map(sort_of)
+            .map(category_of)
             .filter(|sort| ["bank", "identity", "others"].contains(sort))
             .chain(["messages"]);
 
@@ -72,10 +72,10 @@ impl From<View> for BreachJson {
             peer: view.peer,
             at: Time(breach.at),
             since: breach.since.and_then(Time::unless_never),
-            grants: distinct(grants),
-            selectors: distinct(selectors),
-            still_lent: distinct(view.still_lent),
-            advice: distinct(advice),
+            grants: distinct_texts(grants),
+            selectors: distinct_texts(selectors),
+            still_lent: distinct_texts(view.still_lent),
+            advice: distinct_texts(advice),
             text: breach.text,
             done: breach.is_done,
         }
@@ -83,7 +83,7 @@ impl From<View> for BreachJson {
 }
 
 /// Each of these once, as a text, in order.
-fn distinct(items: impl IntoIterator<Item: ToString>) -> Vec<String> {
+fn distinct_texts(items: impl IntoIterator<Item: ToString>) -> Vec<String> {
     let texts: BTreeSet<String> = to_texts(items).into_iter().collect();
     texts.into_iter().collect()
 }

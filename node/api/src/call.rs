@@ -25,7 +25,7 @@ pub struct Call<A> {
 impl<A> Call<A> {
     /// `parts` are the values of [`Route::parts`], and `fields` is a JSON object with all others.
     pub(crate) fn new(route: &Route, parts: &[&str], fields: Value) -> Self {
-        let url = url_of(route, parts, &fields);
+        let url = build_url(route, parts, &fields);
         let has_body = !route.has_query() && route.method != "DELETE";
         Self {
             method: route.method,
@@ -41,8 +41,8 @@ impl<A> Call<A> {
         Self {
             url: self
                 .url
-                .with("limit", &limit.to_string())
-                .with_some("after", after),
+                .with_param("limit", &limit.to_string())
+                .with_optional_param("after", after),
             ..self
         }
     }
@@ -80,7 +80,7 @@ impl<R: Request> Request for &R {
 }
 
 /// The URL of a request: its path with the parts filled in, and its query.
-fn url_of(route: &Route, parts: &[&str], fields: &Value) -> Url {
+fn build_url(route: &Route, parts: &[&str], fields: &Value) -> Url {
     let named_parts = || route.parts.iter().copied().zip(parts.iter().copied());
 
     let mut url = Url::new("");
@@ -89,14 +89,14 @@ fn url_of(route: &Route, parts: &[&str], fields: &Value) -> Url {
             .strip_prefix('{')
             .and_then(|name| name.strip_suffix('}'));
         url = match named_parts().find(|(name, _)| Some(*name) == placeholder) {
-            Some((_, value)) => url.part(value),
-            None => url.part(segment),
+            Some((_, value)) => url.segment(value),
+            None => url.segment(segment),
         };
     }
 
     for (name, value) in named_parts() {
         if !route.has_segment(name) {
-            url = url.with(name, value);
+            url = url.with_param(name, value);
         }
     }
     if route.has_query()
@@ -117,8 +117,8 @@ fn add_to_query(mut url: Url, name: &str, field: &Value) -> Url {
     };
     for value in values {
         url = match value {
-            Value::String(text) => url.with(name, text),
-            other => url.with(name, &other.to_string()),
+            Value::String(text) => url.with_param(name, text),
+            other => url.with_param(name, &other.to_string()),
         };
     }
     url

@@ -1,6 +1,6 @@
 //! The results of a company's own checks of a customer's age.
 
-pub use allod_protocol::operations::checks::CHECK as CHECK_KIND;
+pub use allod_protocol::operations::checks::CHECK_KIND;
 use allod_protocol::{model::market::ComputedAnswer, operations::checks::Check};
 
 use crate::{Items, RequestJson, RightWord};

@@ -92,13 +92,13 @@ json_structs! {
 impl CodeJson {
     /// What its QR code holds.
     #[must_use]
-    pub fn drawn(&self) -> &String {
+    pub fn qr_text(&self) -> &String {
         self.link.as_ref().unwrap_or(&self.code)
     }
 
     /// The id of the message that says why no phone can use it, if that is so.
     #[must_use]
-    pub fn phones_message(&self) -> Option<&'static str> {
+    pub fn phones_message_id(&self) -> Option<&'static str> {
         if self.dead_for_phones {
             Some("code-dead-for-phones")
         } else if self.markets.is_empty() {

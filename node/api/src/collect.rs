@@ -52,7 +52,7 @@ impl CollectWhy {
 
     /// The id of the sentence that says why the file waits.
     #[must_use]
-    pub const fn message(self) -> &'static str {
+    pub const fn message_id(self) -> &'static str {
         match self {
             Self::Lent => "collect-why-lent",
             Self::Question => "collect-why-question",

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use allod_formats::{
-    import::mail::{Sender, key},
+    import::mail::{Sender, name_key},
     payee::means::Means,
 };
 use allod_protocol::model::time::Timestamp;
@@ -164,11 +164,11 @@ impl PaidJson {
         let starts = [self.account_since.take(), more.account_since];
         self.account_since = starts.into_iter().flatten().min();
         self.contract |= more.contract;
-        self.widen(more.first, more.last);
+        self.extend_period(more.first, more.last);
     }
 
     /// Extends the period of the payments to include these days.
-    pub fn widen(&mut self, first: String, last: String) {
+    pub fn extend_period(&mut self, first: String, last: String) {
         self.first = first.min(self.first.clone());
         self.last = last.max(self.last.clone());
     }
@@ -253,7 +253,7 @@ impl Who {
     /// are for privacy requests, as all of the public list are. That holds even if the person
     /// confirmed them, which was for data.
     #[must_use]
-    pub fn for_a_contract(mut self) -> Self {
+    pub fn with_contract_addresses(mut self) -> Self {
         if self.contract_email.is_some() || self.contract_address.is_some() {
             self.set_addresses(self.contract_email.clone(), self.contract_address.clone());
             self.claims.clear();
@@ -331,15 +331,15 @@ impl Who {
 /// Whether this mail address is meant for privacy requests, by its name.
 #[must_use]
 pub fn is_privacy_mailbox(email: &str) -> bool {
-    let name = key(email.split('@').next().unwrap_or_default());
+    let name = name_key(email.split('@').next().unwrap_or_default());
     PRIVACY_MAILBOXES.iter().any(|word| name.contains(word))
 }
 
 /// The id of the company to which a letter went. Older letters have only its name.
 #[must_use]
-pub fn addressee(id: &str, name: &str) -> String {
+pub fn addressee_id(id: &str, name: &str) -> String {
     if id.is_empty() {
-        format!("{ID_PREFIX}{}", key(name))
+        format!("{ID_PREFIX}{}", name_key(name))
     } else {
         id.to_owned()
     }
@@ -441,9 +441,9 @@ json_structs! {
 impl CompanyJson {
     /// Contracts come first and shops last, each by name.
     #[must_use]
-    pub fn rank(&self) -> (bool, bool, String) {
+    pub fn sort_key(&self) -> (bool, bool, String) {
         let has_contract = self.bank.as_ref().is_some_and(|paid| paid.contract);
-        (self.shop, !has_contract, key(&self.who.company))
+        (self.shop, !has_contract, name_key(&self.who.company))
     }
 
     /// Returns the message id and count for its mails, payments and salaries. Counts of zero are
@@ -455,7 +455,7 @@ impl CompanyJson {
             .as_ref()
             .map_or((0, 0), |paid| (paid.payments, paid.salaries));
         let all = [
-            ("companies-by-mail", self.mails()),
+            ("companies-by-mail", self.mail_count()),
             ("companies-by-bank", payments),
             ("companies-by-salary", salaries),
         ];
@@ -466,11 +466,11 @@ impl CompanyJson {
     /// has no such name until the person merges it with a company.
     #[must_use]
     pub fn is_called(&self, name: &str) -> bool {
-        self.ids.contains(&addressee("", name))
+        self.ids.contains(&addressee_id("", name))
     }
 
     #[must_use]
-    pub fn mails(&self) -> u64 {
+    pub fn mail_count(&self) -> u64 {
         self.mail.iter().map(|sender| u64::from(sender.mails)).sum()
     }
 }

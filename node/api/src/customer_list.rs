@@ -1,6 +1,6 @@
 //! The links between a company's records and its customers.
 
-use allod_protocol::operations::customer_list::Standing;
+use allod_protocol::operations::customer_list::LinkStatus;
 
 use crate::Word;
 
@@ -39,13 +39,13 @@ json_structs! {
     }
 }
 
-impl From<Standing> for RecordLinkJson {
-    fn from(standing: Standing) -> Self {
+impl From<LinkStatus> for RecordLinkJson {
+    fn from(standing: LinkStatus) -> Self {
         let (state, customer) = match standing {
-            Standing::Linked(id, name) => (RecordLinkState::Linked, Some((id.long(), name))),
-            Standing::Offered(id, name) => (RecordLinkState::Offered, Some((id.long(), name))),
-            Standing::Unlinked => (RecordLinkState::Unlinked, None),
-            Standing::Everybody => (RecordLinkState::Everybody, None),
+            LinkStatus::Linked(id, name) => (RecordLinkState::Linked, Some((id.long(), name))),
+            LinkStatus::Suggested(id, name) => (RecordLinkState::Offered, Some((id.long(), name))),
+            LinkStatus::Unlinked => (RecordLinkState::Unlinked, None),
+            LinkStatus::Everybody => (RecordLinkState::Everybody, None),
         };
         let (person, who) = customer.unzip();
         Self {

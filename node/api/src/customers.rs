@@ -6,7 +6,7 @@ use allod_protocol::{
         value::Type,
     },
     sharing::feed::{Activity, ActivityKind},
-    step::command::{LoanView, PeerState},
+    step::command::{HeldGrantView, PeerState},
 };
 
 use crate::{DoneJson, Items, Listing, Time, Word};
@@ -140,7 +140,7 @@ json_structs! {
 impl ListedLoanJson {
     /// A loan with at most so many values of each column.
     #[must_use]
-    pub fn of(loan: &LoanView, column_max: usize) -> Self {
+    pub fn new(loan: &HeldGrantView, column_max: usize) -> Self {
         let mut values = Vec::new();
         for selector in &loan.selectors {
             let is_covered = |record: &RecordPath| match selector {
@@ -156,7 +156,7 @@ impl ListedLoanJson {
             for (_, value) in covered_values.take(column_max) {
                 values.push(LentValueJson {
                     selector: selector.text(),
-                    r#type: value.kind_of().into(),
+                    r#type: value.value_type().into(),
                     value: allod_formats::json::to_json(value),
                 });
             }
@@ -221,7 +221,7 @@ json_structs! {
     /// What a customer did, without any value.
     pub struct DeedJson from activity: &Activity {
         /// `joined`, `lent`, `changed`, `removed`, `took_back` or `left`.
-        deed: Word<CustomerDeed> as String = CustomerDeed::from(activity.deed).into(),
+        deed: Word<CustomerDeed> as String = CustomerDeed::from(activity.kind).into(),
         selectors: Vec<String> = activity.selectors.iter().map(Selector::text).collect(),
         at: Time,
     }

@@ -11,23 +11,23 @@ use utoipa::{
 /// Makes a type's schema when it is asked to. Code that takes this instead of the type is compiled
 /// only once.
 #[derive(Clone, Copy)]
-pub struct Described {
+pub struct SchemaSource {
     /// The type's full name in Rust.
     pub path: &'static str,
     name: fn() -> Cow<'static, str>,
-    own: fn() -> RefOr<Schema>,
-    named: fn(&mut Vec<(String, RefOr<Schema>)>),
+    schema: fn() -> RefOr<Schema>,
+    referenced_schemas: fn(&mut Vec<(String, RefOr<Schema>)>),
 }
 
-impl Described {
+impl SchemaSource {
     /// The handle for the type `T`.
     #[must_use]
     pub fn of<T: ToSchema>() -> Self {
         Self {
             path: std::any::type_name::<T>(),
             name: T::name,
-            own: T::schema,
-            named: T::schemas,
+            schema: T::schema,
+            referenced_schemas: T::schemas,
         }
     }
 
@@ -41,10 +41,10 @@ impl Described {
     #[must_use]
     pub fn schemas(&self) -> (Value, Map<String, Value>) {
         let mut referenced = Vec::new();
-        (self.named)(&mut referenced);
+        (self.referenced_schemas)(&mut referenced);
         let referenced = referenced
             .into_iter()
             .map(|(name, schema)| (name, json!(schema)));
-        (json!((self.own)()), referenced.collect())
+        (json!((self.schema)()), referenced.collect())
     }
 }

@@ -2,7 +2,7 @@
 
 pub use allod_protocol::exchanges::devices::LinkState;
 use allod_protocol::{
-    exchanges::devices::{DeviceLoan, DeviceView},
+    exchanges::devices::{DeviceGrant, DeviceView},
     sharing::grant::overlap,
     step::command::Delivery,
 };
@@ -32,7 +32,7 @@ json_structs! {
         last_seen: Option<Time>,
         /// The loans that their holders may still read, as it last listed them. After we block it,
         /// they stay listed for 90 days.
-        loans: Vec<DeviceLoanJson> = convert_all(device.loans),
+        loans: Vec<DeviceLoanJson> = convert_all(device.grants),
         /// How many more loans it has.
         unlisted: u64 = device.unlisted.into(),
         /// Its details that we lack, or that it changed later than we did. Nothing is adopted by
@@ -82,7 +82,7 @@ json_structs! {
 impl DeviceJson {
     /// The id of the sentence about its state, which takes the facts `peer` and `when`.
     #[must_use]
-    pub fn message(&self) -> &'static str {
+    pub fn message_id(&self) -> &'static str {
         match self.state.known() {
             Some(LinkState::Linked) => "devices-state-linked",
             Some(LinkState::Waiting) => "devices-state-waiting",
@@ -111,9 +111,9 @@ impl DeviceLoanJson {
     }
 }
 
-impl From<DeviceLoan> for DeviceLoanJson {
-    fn from(listed: DeviceLoan) -> Self {
-        let grant = listed.loan;
+impl From<DeviceGrant> for DeviceLoanJson {
+    fn from(listed: DeviceGrant) -> Self {
+        let grant = listed.grant;
         Self {
             grant: grant.grant.to_string(),
             peer: grant.peer,
@@ -121,7 +121,7 @@ impl From<DeviceLoan> for DeviceLoanJson {
             purpose: grant.purpose.to_string(),
             until: grant.until.map(Time),
             requested: listed.is_requested,
-            taken_back: listed.is_taken_back,
+            taken_back: listed.is_revoked,
             delivery: Some(listed.delivery.into()),
         }
     }
@@ -130,7 +130,7 @@ impl From<DeviceLoan> for DeviceLoanJson {
 impl DeviceRequestJson {
     /// The id of the sentence that says what happens next, which takes the fact `peer`.
     #[must_use]
-    pub fn message(&self) -> &'static str {
+    pub fn message_id(&self) -> &'static str {
         let is_delivered = self
             .told
             .iter()

@@ -55,7 +55,7 @@ json_structs! {
 
 /// Formats a name with the registered domain first, so that `bank.example.thief.example` does not
 /// read as the bank's.
-fn site(name: &str) -> String {
+fn display_domain(name: &str) -> String {
     match allod_formats::text::registered_domain(name) {
         Some(registered) if registered != name => format!("{registered} ({name})"),
         _ => name.to_owned(),
@@ -65,19 +65,19 @@ fn site(name: &str) -> String {
 impl RestoreCheckJson {
     /// The domain as a person is shown it.
     pub fn site(&self) -> String {
-        site(&self.domain)
+        display_domain(&self.domain)
     }
 }
 
 impl DomainJson {
     /// The name as a person is shown it.
     pub fn site(&self) -> String {
-        site(&self.name)
+        display_domain(&self.name)
     }
 
     /// Returns the message id for its state. `is_today` says whether it was last checked today. An
     /// unchecked domain has none, since showing it would make it look credible.
-    pub fn message(&self, is_today: bool) -> Option<&'static str> {
+    pub fn message_id(&self, is_today: bool) -> Option<&'static str> {
         match self.state.known()? {
             DomainState::Proven if is_today => Some("domain-today"),
             DomainState::Proven => Some("domain-proven"),

@@ -126,7 +126,7 @@ impl Secret {
 
     /// Moves the text into a wrapper that wipes it too.
     #[must_use]
-    pub fn wiped(mut self) -> Zeroizing<String> {
+    pub fn into_zeroizing(mut self) -> Zeroizing<String> {
         Zeroizing::new(std::mem::take(&mut self.0))
     }
 }

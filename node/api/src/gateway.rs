@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     model::{purpose::Purpose, time::Timestamp},
-    step::command::{Asking, Mode, PeerState},
+    step::command::{Mode, PairingAsk, PeerState},
 };
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
@@ -218,7 +218,7 @@ json_enums! {
 impl PersonState {
     /// `is_paused` says that the company's restore withholds this customer's values.
     #[must_use]
-    pub const fn of(state: PeerState, is_paused: bool) -> Self {
+    pub const fn new(state: PeerState, is_paused: bool) -> Self {
         match state {
             _ if is_paused => Self::Paused,
             PeerState::Paired => Self::Paired,
@@ -346,7 +346,7 @@ json_structs! {
     /// An ask for whoever pairs by an invitation or a counter code.
     #[derive(Default)]
     #[serde(deny_unknown_fields)]
-    pub struct PlannedAskJson from ask: Asking {
+    pub struct PlannedAskJson from ask: PairingAsk {
         /// What is required.
         selectors: Vec<String> = to_texts(ask.required),
         /// What is welcome.
@@ -357,11 +357,11 @@ json_structs! {
         benefit: Option<String>,
         /// RFC 3339. Whoever pairs after that is not asked.
         until: Option<OrText<Timestamp>> as Option<String> =
-            ask.until.and_then(allod_formats::time_text::time).map(OrText::Text),
+            ask.until.and_then(allod_formats::time_text::try_format_sortable).map(OrText::Text),
         /// How long the loan is to last from the moment of asking, in seconds. With `until`, the
         /// earlier end counts.
         #[serde(default, deserialize_with = "allod_formats::json::integer")]
-        lasts_s: Option<u64> = ask.lasts.map(|lasts| lasts.as_secs()),
+        lasts_s: Option<u64> = ask.duration.map(|lasts| lasts.as_secs()),
         /// `follow` unless given, `once` or `reference`.
         mode: Option<Word<Mode>> as Option<String>,
         /// The name of the company's own terms.

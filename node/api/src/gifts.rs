@@ -44,7 +44,7 @@ json_structs! {
 impl GiftJson {
     /// A decision about a giver, with the number of records that it concerns.
     #[must_use]
-    pub fn of(decision: Decision, records: u64) -> Self {
+    pub fn new(decision: Decision, records: u64) -> Self {
         Self {
             peer: decision.peer,
             id: decision.giver.long(),
@@ -58,7 +58,7 @@ impl GiftJson {
 
     /// Whether the person can be asked about it, and has not answered.
     #[must_use]
-    pub fn waits(&self) -> bool {
+    pub fn awaits_decision(&self) -> bool {
         !self.accepted && !self.refused && !self.is_reserved()
     }
 

@@ -5,14 +5,14 @@ use allod_protocol::{
     model::{path::Selector, purpose::Purpose, time::Timestamp},
     sharing::usage::totals::TotalsView,
     step::command::{
-        Answer, Delivery, GrantState, GrantView, GrantedView, Mode, Purge, RevokedGrant,
-        RevokedView, Unconfirmed, Unusual, UsedView,
+        Answer, Delivery, GrantState, GrantView, GrantedView, Mode, PurgeState, RevokedGrant,
+        RevokedView, UnconfirmedPurge, UnusualUse, UsedView,
     },
 };
 
 use crate::{
-    EntryJson, FieldJson, Items, OrText, RecipientJson, Time, ToldJson, Word, told,
-    word::DirectionSchema,
+    EntryJson, FieldJson, Items, OrText, RecipientJson, Time, ToldJson, Word, deliveries_json,
+    field::IntoField, word::DirectionSchema,
 };
 
 operations! {
@@ -127,7 +127,7 @@ json_structs! {
         direction: Word<GrantDirection> as String,
         selectors: Vec<String>,
         /// Selectors that were revoked while the rest of the grant stays active.
-        taken_back: Vec<String>,
+        taken_back: Vec<String> = grant.revoked_selectors.into_field(),
         purpose: String,
         mode: Word<Mode> as String,
         from: Time,
@@ -143,11 +143,11 @@ json_structs! {
         ended_early?: bool,
         /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and
         /// values.
-        purge: Word<Purge> as String,
+        purge: Word<PurgeState> as String,
         purged_at: Option<Time>,
         /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has,
         /// `lost` if the holder has no record of the grant since a restore.
-        unconfirmed?: Option<Word<Unconfirmed>> as Option<String>,
+        unconfirmed?: Option<Word<UnconfirmedPurge>> as Option<String>,
         /// For a grant of ours: how far it has come, or its end once any of it was taken back.
         /// `queued` (not sent yet), `kept` (waiting at a market), `delivered`, or `confirmed` (the
         /// holder says that it removed its copy).
@@ -217,7 +217,7 @@ json_structs! {
 
     /// In the month of a report (UTC), the peer used our things more than three times as often as
     /// usual.
-    pub struct UnusualJson from month: Unusual {
+    pub struct UnusualJson from month: UnusualUse {
         count: u64,
         usual: u64,
     }
@@ -307,7 +307,7 @@ impl From<Answer<TotalsView>> for UseTotalsJson {
 impl UseTotalsJson {
     /// The uses of a usual month, if the newest month is far above that.
     #[must_use]
-    pub fn exceeded(&self) -> Option<u64> {
+    pub fn exceeded_usual_count(&self) -> Option<u64> {
         Some(self.months.last()?.unusual.as_ref()?.usual)
     }
 }
@@ -315,7 +315,7 @@ impl UseTotalsJson {
 impl From<Answer<GrantedView>> for GrantedJson {
     fn from((granted, deliveries): Answer<GrantedView>) -> Self {
         Self {
-            told: told(deliveries),
+            told: deliveries_json(deliveries),
             ..granted.into()
         }
     }
@@ -337,7 +337,7 @@ json_structs! {
         still_lent: Vec<StillLentJson>,
         told: Vec<ToldJson> = Vec::new(),
         /// `awaited` or `confirmed`.
-        purge: Word<Purge> as String,
+        purge: Word<PurgeState> as String,
         /// Until when an honest node that hears nothing may still read.
         lease_until: Option<Time>,
         /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
@@ -353,7 +353,7 @@ json_structs! {
 impl From<Answer<RevokedView>> for RevokedJson {
     fn from((view, deliveries): Answer<RevokedView>) -> Self {
         Self {
-            told: told(deliveries),
+            told: deliveries_json(deliveries),
             ..view.into()
         }
     }

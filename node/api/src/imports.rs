@@ -2,11 +2,11 @@
 
 use allod_formats::import::{Format, Understood};
 use allod_protocol::step::command::{
-    AboutOtherView, BroughtView, HeldBackView, ImportView, UndoneView,
+    AboutOtherView, HeldBackView, ImportView, ImportedRecordView, UndoneView,
 };
 use serde_json::{Map, Value};
 
-use crate::{Items, Time, Word, to_texts};
+use crate::{Items, Time, Word, field::IntoField, to_texts};
 
 /// The word for an export with its originals, and the ending of its file.
 pub const ZIP_FORMAT: &str = "zip";
@@ -167,7 +167,7 @@ json_structs! {
 
     /// A record that an import made or changed.
     #[derive(Clone)]
-    pub struct BroughtJson from brought: BroughtView {
+    pub struct BroughtJson from brought: ImportedRecordView {
         record: String,
         /// What a person would call it.
         name: Option<String>,
@@ -183,9 +183,9 @@ json_structs! {
         path: String,
         peer: String,
         /// Its value, `null` if it has none.
-        now: Value,
+        now: Value = held.current.into_field(),
         /// What it would be, `null` if it would be gone.
-        then: Value,
+        then: Value = held.proposed.into_field(),
         /// `path` is a record about `peer`, and the row is not. No `yes` changes it, and `skipped`
         /// says what to do.
         about_other?: bool = false,

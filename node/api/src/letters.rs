@@ -169,7 +169,7 @@ json_structs! {
 
 impl LetterJson {
     /// Whether the day of the next step has passed.
-    pub fn is_time(&self) -> bool {
+    pub fn is_next_step_due(&self) -> bool {
         self.standing.today > self.standing.next_on
     }
 

@@ -89,7 +89,7 @@ json_enums! {
 
 impl MailWhy {
     /// The id of the sentence that says why something was not taken.
-    pub const fn message(self) -> &'static str {
+    pub const fn message_id(self) -> &'static str {
         match self {
             Self::Unreadable => "reading-unreadable",
             Self::TooLarge => "reading-too-large",
@@ -129,7 +129,7 @@ impl MailboxState {
     }
 
     /// The id of its short name. With `-why`, that of the sentence about a failing mailbox.
-    pub const fn message(self) -> &'static str {
+    pub const fn message_id(self) -> &'static str {
         match self {
             Self::Ok => "mailbox-ok",
             Self::Reading => "mailbox-reading",

@@ -63,7 +63,7 @@ json_structs! {
 impl MirrorJson {
     /// Adds another shard's part. The worse state counts.
     #[must_use]
-    pub fn and(self, other: Self) -> Self {
+    pub fn merge(self, other: Self) -> Self {
         let due = self.due.saturating_add(other.due);
         let locked = self.locked.saturating_add(other.locked);
         let lag_s = self.lag_s.max(other.lag_s);

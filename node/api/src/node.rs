@@ -100,7 +100,7 @@ json_structs! {
 impl LimitJson {
     /// The id of the message that explains it.
     #[must_use]
-    pub fn message(&self) -> &'static str {
+    pub fn message_id(&self) -> &'static str {
         match Limit::parse(&self.limit) {
             Some(Limit::PeerBudget) => "limit-peer-budget",
             Some(Limit::PeerLog) => "limit-peer-log",
@@ -173,7 +173,7 @@ json_structs! {
 impl StatusJson {
     /// Whether a new invitation would work from some other computer.
     #[must_use]
-    pub fn is_reached(&self) -> bool {
+    pub fn can_be_reached(&self) -> bool {
         self.reachable || self.reach == NodeReach::Market
     }
 }

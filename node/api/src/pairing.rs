@@ -206,5 +206,5 @@ json_structs! {
 /// The markets that this platform contacts for a code, as requests and sentences write them.
 #[must_use]
 pub fn invitation_markets(scanned: &Scanned, platform: Platform) -> Vec<String> {
-    to_texts(scanned.markets(platform))
+    to_texts(scanned.markets_for(platform))
 }

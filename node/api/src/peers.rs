@@ -3,14 +3,18 @@
 use allod_formats::time_text;
 use allod_protocol::{
     model::{purpose::Purpose, value::Type},
-    operations::dealings::Dealings,
-    step::command::{Concern, Delivery, DoubtView, PeerState, PeerView, Unrecognised, Untold, Via},
+    operations::peer_overview::PeerOverview,
+    step::command::{
+        Concern, Delivery, DoubtView, PeerState, PeerView, UndeliveredRevocations, Unrecognised,
+        Via,
+    },
     wire::body::NodeKind,
 };
 
 use crate::{
     AskJson, DomainJson, DomainState, DoneJson, FieldJson, GrantJson, Items, OptionalWord, OrText,
     ProposalJson, RequestJson, RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
+    field::IntoField,
 };
 
 operations! {
@@ -77,8 +81,9 @@ operations! {
     /// Lets this one relationship use markets that the peer has named. This request is the consent
     /// to contact them.
     POST "/v1/peers/{name}/markets" FollowMarkets[name](
-        /// Some of its `other_markets`. Only the first three count. One without a public address is
-        /// left out, and stays among `other_markets`. If that leaves none, the request is refused.
+        /// Some of its `unaccepted_markets`. Only the first three count. One without a public
+        /// address is left out, and stays among `unaccepted_markets`. If that leaves none, the
+        /// request is refused.
         markets: Vec<String>,
     ) -> PeerJson;
 
@@ -100,7 +105,7 @@ json_structs! {
         /// `person` or `vendor`, as it says itself.
         kind: Option<Word<NodeKind>> as Option<String>,
         /// Its own name for itself, which nothing proves.
-        calls_itself: String,
+        calls_itself: String = peer.announced_name,
         /// The account that our invitation named, or that was set here since.
         account?: Option<String>,
         /// On a company's node: its own number for this customer, who never sees it.
@@ -136,8 +141,8 @@ json_structs! {
         last_seen: Option<Time>,
         /// Until when what it lends may be read without hearing from it.
         lease_until: Option<Time>,
-        theirs: PositionJson = PositionJson { seq: peer.theirs_seq },
-        mine: PositionJson = PositionJson { seq: peer.mine_seq },
+        theirs: PositionJson = PositionJson { seq: peer.their_sequence },
+        mine: PositionJson = PositionJson { seq: peer.our_sequence },
         /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a
         /// backup, and what it lends is suspended.
         state: Word<PeerState> as String,
@@ -148,7 +153,7 @@ json_structs! {
         may_hold_unlisted?: bool,
         /// With `may_hold_unlisted`: when everything was taken back, if it has signed that it has
         /// heard of that. What another copy has lent since is not covered.
-        all_taken_back?: Option<Time>,
+        all_taken_back?: Option<Time> = peer.all_revoked_at.into_field(),
         /// The market that has lost its messages to us. It has not been heard since, and may have
         /// taken something back.
         lost_box_at?: Option<String>,
@@ -166,7 +171,7 @@ json_structs! {
         /// Problems that do not stop the relationship.
         concerns?: Vec<ConcernJson>,
         /// What was taken back, if it has not heard of that.
-        untold?: Option<UntoldJson>,
+        untold?: Option<UntoldJson> = peer.undelivered_revocations.into_field(),
         /// What answers in its place keeps saying that it does not know this node, as after a
         /// restore from an older backup. Anybody there could say so: nothing has ended, and this
         /// node keeps calling.
@@ -213,15 +218,15 @@ impl PeerJson {
     /// Whether it may hold grants that are not listed here, and has not received a revocation of
     /// all grants.
     #[must_use]
-    pub fn needs_taking_back_all(&self) -> bool {
+    pub fn needs_sweep(&self) -> bool {
         self.may_hold_unlisted && self.all_taken_back.is_none()
     }
 
     /// Whether it is a company that the node tried and failed to reach, and that probably still
     /// knows it.
     #[must_use]
-    pub fn is_missed(&self) -> bool {
-        self.kind.is(NodeKind::Vendor)
+    pub fn is_unreachable_company(&self) -> bool {
+        self.kind.is(NodeKind::Company)
             && !self.online
             && self.last_problem.is_some()
             && self.unrecognised.is_none()
@@ -233,9 +238,9 @@ json_structs! {
     pub struct ConcernJson from concern: Concern {
         /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`,
         /// `newer` or `over-quota`: its key in the message catalogues.
-        id: String = concern.line().0.into(),
+        id: String = concern.message().0.into(),
         /// The minutes by which its clock differs, or the age of the keys in days; else 0.
-        count: u64 = concern.line().1,
+        count: u64 = concern.message().1,
     }
 
     /// Where a log stands.
@@ -275,7 +280,7 @@ impl DoubtJson {
 
 json_structs! {
     /// What was taken back from a peer that has not heard of it.
-    pub struct UntoldJson from untold: Untold {
+    pub struct UntoldJson from untold: UndeliveredRevocations {
         /// It may be empty with `everything`.
         selectors: Vec<String>,
         /// All was taken back, and the peer may hold more than `selectors` from another copy of
@@ -301,7 +306,7 @@ json_structs! {
     pub struct UnrecognisedJson from notice: Unrecognised {
         since: Time,
         /// Whether anything is lent to it.
-        has_loans: bool,
+        has_loans: bool = notice.has_grants,
         /// Whether a rights request to it is open.
         has_request: bool,
         /// A peer that calls itself the same, and was paired after this one was last heard.
@@ -326,7 +331,7 @@ json_structs! {
 
     /// What goes on with one peer besides grants. Each list has at most 50 items: the open ones,
     /// and then the newest.
-    pub struct DealingsJson from all: Dealings {
+    pub struct DealingsJson from all: PeerOverview {
         asks: Vec<AskJson>,
         requests: Vec<RequestJson> = convert_all(all.requests),
         proposals: Vec<ProposalJson> = convert_all(all.proposals),

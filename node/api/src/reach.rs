@@ -46,7 +46,7 @@ json_structs! {
         /// Whether they all came through a market, although it gives out a public address.
         only_by_market: bool,
         /// `off`, `forwarding`, or why the router has stopped forwarding: `silent`,
-        /// `no_public_address` (as behind a provider's NAT), `not_listening`, `port_taken` or
+        /// `no_public_address` (as behind a provider's NAT), `listen_failure`, `port_taken` or
         /// `refused`.
         router: Word<RouterState> as String,
         /// The port that customers dial on this machine.
@@ -57,7 +57,7 @@ json_structs! {
 impl OutsideJson {
     /// The id of the sentence that says whether a customer has reached it. It takes the fact `at`.
     #[must_use]
-    pub fn message(&self) -> &'static str {
+    pub fn message_id(&self) -> &'static str {
         match self.reached {
             None => "reach-not-yet",
             Some(_) if self.only_by_market => "reach-only-by-market",

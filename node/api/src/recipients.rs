@@ -62,7 +62,7 @@ json_structs! {
 
 impl RecipientJson {
     /// Lists each recipient once, with all that these grants allow it and have passed to it.
-    pub fn merged<'r>(recipients: impl IntoIterator<Item = &'r Self>) -> Vec<Self> {
+    pub fn merge_all<'r>(recipients: impl IntoIterator<Item = &'r Self>) -> Vec<Self> {
         let mut merged = Vec::<Self>::new();
         for recipient in recipients {
             let is_same =
@@ -80,7 +80,7 @@ impl RecipientJson {
     }
 
     /// The recipient as far as it gets the wanted selectors, if it gets any.
-    pub fn only(mut self, is_wanted: impl Fn(&str) -> bool) -> Option<Self> {
+    pub fn restricted_to(mut self, is_wanted: impl Fn(&str) -> bool) -> Option<Self> {
         self.selectors.retain(|selector| is_wanted(selector));
         self.passed.retain(|selector| is_wanted(selector));
         (!self.selectors.is_empty()).then_some(self)

@@ -1,10 +1,10 @@
 //! Operations that write, read, search and remove records.
 
-use allod_formats::{export, json, time_text::known_time};
+use allod_formats::{export, json, time_text::format_sortable};
 use allod_protocol::{
     model::value::Type,
     sharing::gift,
-    step::command::{ExportedRecord, FieldView, RecordView, Written},
+    step::command::{ExportedRecord, FieldView, RecordView, WrittenField},
 };
 use serde_json::{Map, Value};
 
@@ -147,7 +147,7 @@ json_structs! {
     }
 
     /// A field and the number of its newest version.
-    pub struct VersionJson from written: Written {
+    pub struct VersionJson from written: WrittenField {
         path: String,
         version: u64,
     }
@@ -159,7 +159,7 @@ json_structs! {
         /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other
         /// types are JSON's own.
         value: Value = json::to_json(&field.value),
-        r#type: Word<Type> as String = field.value.kind_of().into(),
+        r#type: Word<Type> as String = field.value.value_type().into(),
         version: u64,
         at: Time,
         source: String,
@@ -198,10 +198,10 @@ impl From<ExportedRecord> for ExportedJson {
     fn from(exported: ExportedRecord) -> Self {
         let mut fields = Map::new();
         for (name, field) in &exported.fields {
-            let at = known_time(field.at);
+            let at = format_sortable(field.at);
             let mut json = export::field_to_json(&field.value, field.version, &at, &field.source);
             if field.source.starts_with(gift::SOURCE_PREFIX) {
-                json[export::ACCEPTED] = (!exported.waiting.contains(name)).into();
+                json[export::ACCEPTED_MEMBER] = (!exported.unaccepted.contains(name)).into();
             }
             fields.insert(name.to_string(), json);
         }
@@ -245,7 +245,7 @@ json_structs! {
         #[serde(default)]
         beside: Value = Map::new().into(),
         value: Value = json::to_json(&field.value),
-        r#type: Word<Type> as String = field.value.kind_of().into(),
+        r#type: Word<Type> as String = field.value.value_type().into(),
         at: Time,
         source: String,
         /// Who lends it.

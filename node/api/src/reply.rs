@@ -1,10 +1,10 @@
 //! The JSON types that many answers share, such as pages of a listing and delivery statuses.
 
-use allod_protocol::step::command::{self, Answer, Delivery, DeliveryStatus, Hindrance};
+use allod_protocol::step::command::{self, Answer, Delivery, DeliveryObstacle, DeliveryStatus};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{Word, convert_all};
+use crate::{Word, convert_all, field::IntoField};
 
 /// A page of a listing.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -37,7 +37,7 @@ impl<T> FromIterator<T> for Items<T> {
 
 impl<T> Items<T> {
     /// A page of the engine's listing.
-    pub fn of<U: Into<T>>(listing: command::Listing<U>) -> Self {
+    pub fn from_listing<U: Into<T>>(listing: command::Listing<U>) -> Self {
         Self {
             items: convert_all(listing.items),
             next: listing.next,
@@ -45,7 +45,7 @@ impl<T> Items<T> {
     }
 
     /// A listing that has one page.
-    pub fn all<U: Into<T>>(items: Vec<U>) -> Self {
+    pub fn single_page<U: Into<T>>(items: Vec<U>) -> Self {
         Self {
             items: convert_all(items),
             next: None,
@@ -55,13 +55,13 @@ impl<T> Items<T> {
 
 impl<T, U: Into<T>> From<Answer<command::Listing<U>>> for Items<T> {
     fn from((listing, _): Answer<command::Listing<U>>) -> Self {
-        Self::of(listing)
+        Self::from_listing(listing)
     }
 }
 
 impl<T, U: Into<T>> From<Answer<Vec<U>>> for Items<T> {
     fn from((items, _): Answer<Vec<U>>) -> Self {
-        Self::all(items)
+        Self::single_page(items)
     }
 }
 
@@ -75,12 +75,12 @@ json_structs! {
         /// Why it is not delivered: `offline`, `market` (no market took it), `unanswered`,
         /// `unrecognised`, `suspended`, `paused`, `paused_there`, `contested`, `older_copy` or
         /// `forked`. The last three let only revocations out.
-        because?: Option<Word<Hindrance>> as Option<String>,
+        because?: Option<Word<DeliveryObstacle>> as Option<String> = told.obstacle.into_field(),
     }
 }
 
 /// Says for each peer how far a change has come.
-pub fn told(deliveries: Vec<DeliveryStatus>) -> Vec<ToldJson> {
+pub fn deliveries_json(deliveries: Vec<DeliveryStatus>) -> Vec<ToldJson> {
     convert_all(deliveries)
 }
 

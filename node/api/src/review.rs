@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     model::{id::CodeId, time::Timestamp},
-    operations::review::Waiting,
+    operations::review::PendingReview,
     sharing::api_keys::ApiKey,
 };
 
@@ -21,7 +21,7 @@ operations! {
 json_structs! {
     /// What waits for a company's review after a restore.
     #[derive(Default)]
-    pub struct ReviewJson from waiting: Waiting {
+    pub struct ReviewJson from waiting: PendingReview {
         /// The systems that the backup knows. Absent once the company has said that the list is
         /// complete.
         systems: Option<Vec<String>>,
@@ -50,7 +50,7 @@ impl ReviewJson {
 
     /// Adds what waits on other shards.
     #[must_use]
-    pub fn with(mut self, shards: Vec<(u8, Self)>) -> Self {
+    pub fn merge_shards(mut self, shards: Vec<(u8, Self)>) -> Self {
         for (_, shard) in shards {
             self.merge(shard);
         }

@@ -4,7 +4,9 @@ mod outcome;
 
 pub use allod_protocol::step::command::AskDirection as RequestDirection;
 use allod_protocol::{
-    exchanges::rights::{Answered, Explanation, Right, State, Transfer, View},
+    exchanges::rights::{
+        Answered, Explanation, RequestState as EngineRequestState, RequestView, Right, Transfer,
+    },
     model::time::Timestamp,
     operations::fulfil::parts::OpenRequest,
     peer::case::Case,
@@ -14,8 +16,8 @@ use serde_json::Value;
 
 pub use self::outcome::*;
 use crate::{
-    FieldJson, Items, LetterJson, LetterReply, Mailing, OrText, Time, ToldJson, Word, told,
-    word::AskDirectionSchema,
+    FieldJson, Items, LetterJson, LetterReply, Mailing, OrText, Time, ToldJson, Word,
+    deliveries_json, word::AskDirectionSchema,
 };
 
 operations! {
@@ -148,7 +150,7 @@ impl RequestJson {
     }
 
     /// Returns the message id for lent copies that an answered erasure may have left so far.
-    pub fn copies_message(&self) -> Option<&'static str> {
+    pub fn copies_message_id(&self) -> Option<&'static str> {
         let id = if self.is_ours() {
             "rights-copies-remain"
         } else {
@@ -158,7 +160,7 @@ impl RequestJson {
     }
 
     /// Returns the message id for a transfer of values that is not complete.
-    pub fn transfer_message(&self) -> Option<&'static str> {
+    pub fn transfer_message_id(&self) -> Option<&'static str> {
         let is_answer = self.outcome.given.is_some();
         if !is_answer && self.next.is_none() {
             return None;
@@ -175,9 +177,9 @@ impl RequestJson {
     }
 }
 
-impl From<View> for RequestJson {
-    fn from(view: View) -> Self {
-        let View {
+impl From<RequestView> for RequestJson {
+    fn from(view: RequestView) -> Self {
+        let RequestView {
             request,
             peer,
             state,
@@ -193,10 +195,10 @@ impl From<View> for RequestJson {
         };
 
         Self {
-            outcome: RightOutcomeJson::of(&request, transfer, copies_remain),
+            outcome: RightOutcomeJson::new(&request, transfer, copies_remain),
             person: (!request.is_ours).then(|| request.key().0.long()),
             shard: None,
-            request: request.shown.long(),
+            request: request.shown_id.long(),
             next: request.end.is_none().then(|| NextStepJson {
                 what: what.into(),
                 to: peer.clone(),
@@ -262,7 +264,8 @@ states! {
 }
 
 same_cases!(
-    State => RequestState: Waiting, Extended, Overdue, Answered, Partly, Refused, Withdrawn
+    EngineRequestState => RequestState:
+        Waiting, Extended, Overdue, Answered, Partly, Refused, Withdrawn
 );
 
 impl Word<RequestState> {
@@ -342,9 +345,9 @@ impl SentRequestJson {
     }
 }
 
-impl From<Answer<View>> for SentRequestJson {
-    fn from((view, deliveries): Answer<View>) -> Self {
-        Self::new(view.into(), "allod", told(deliveries))
+impl From<Answer<RequestView>> for SentRequestJson {
+    fn from((view, deliveries): Answer<RequestView>) -> Self {
+        Self::new(view.into(), "allod", deliveries_json(deliveries))
     }
 }
 

@@ -84,7 +84,7 @@ impl Route {
 
     /// Whether a request has this method, and this path as it is declared.
     #[must_use]
-    pub fn is(&self, method: &str, path: &str) -> bool {
+    pub fn matches(&self, method: &str, path: &str) -> bool {
         self.method == method && self.path == path
     }
 

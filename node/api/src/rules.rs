@@ -86,7 +86,7 @@ json_structs! {
 impl AskFlagJson {
     /// One flag for each way in which an ask goes beyond what is usual.
     #[must_use]
-    pub fn of(flags: Flags) -> Vec<Self> {
+    pub fn from_flags(flags: Flags) -> Vec<Self> {
         let groups = [
             ("purpose", flags.beyond_purpose),
             ("before", flags.beyond_before),

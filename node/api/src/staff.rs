@@ -1,7 +1,7 @@
 //! A company's employees, the page on which they sign in, and the record of who looked.
 
 use allod_protocol::{
-    model::audit::{ActorKind, Deed, LineView, LoginId},
+    model::audit::{ActorKind, AuditAction, AuditLineView, LoginId},
     sharing::{
         api_keys::KeyId,
         staff::{Login, Role},
@@ -131,7 +131,7 @@ json_structs! {
         /// `opened`, `read`, `downloaded`, `passed`, `wrote`, `numbered`, `searched`, `checked`,
         /// `answered` or `exported`. For a login also `viewed`, `gave`, `renamed`, `asked`,
         /// `connected`, `disconnected`, `changed` or `refused`.
-        deed: Word<Deed> as String,
+        deed: Word<AuditAction> as String,
         /// The customer's id. An export has none.
         person?: Option<String>,
         name?: Option<String>,
@@ -145,9 +145,9 @@ json_structs! {
     }
 }
 
-impl From<LineView> for AuditJson {
-    fn from(view: LineView) -> Self {
-        let LineView {
+impl From<AuditLineView> for AuditJson {
+    fn from(view: AuditLineView) -> Self {
+        let AuditLineView {
             cursor,
             actor,
             customer,

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 
 use allod_formats::{lang::Lang, text::plain};
-pub use allod_protocol::sharing::terms::clauses::KeptBy as Enforcement;
+pub use allod_protocol::sharing::terms::clauses::Enforcement;
 use allod_protocol::{
     model::{purpose::Purpose, time::Timestamp},
     sharing::{
         grant::hex,
         terms::{
-            AgreementId, State, Verb, View,
-            choice::{Choice, Standing},
-            clauses::{self, Ready},
-            sets::Listed,
+            AgreementId, NegotiationState, ProposalView, Verb,
+            choice::{TermsChoice, TermsStatus},
+            clauses::{self, PredefinedClause},
+            sets::SetView,
         },
     },
     wire::extras::Clause,
@@ -143,7 +143,7 @@ json_structs! {
 impl TermsJson {
     /// A set of terms under its title `name`.
     #[must_use]
-    pub fn new(name: String, listed: Listed) -> Self {
+    pub fn new(name: String, listed: SetView) -> Self {
         Self {
             terms: listed.set.name,
             name,
@@ -185,7 +185,7 @@ json_structs! {
 impl ProposalJson {
     /// The message id for its state.
     #[must_use]
-    pub fn standing(&self) -> String {
+    pub fn state_message_id(&self) -> String {
         use TermsState::{Accepted, Countered, Declined, Proposed};
 
         let id = match (self.state.known(), self.direction.known()) {
@@ -205,9 +205,9 @@ impl ProposalJson {
     }
 }
 
-impl From<View> for ProposalJson {
-    fn from(view: View) -> Self {
-        let View {
+impl From<ProposalView> for ProposalJson {
+    fn from(view: ProposalView) -> Self {
+        let ProposalView {
             proposal,
             peer,
             has_ended,
@@ -226,15 +226,17 @@ impl From<View> for ProposalJson {
         };
 
         Self {
-            proposal: proposal.shown.long(),
+            proposal: proposal.shown_id.long(),
             who: peer,
             direction: direction.into(),
             state: TermsState::from(body.state()).into(),
-            agreement: proposal.agreement.map(|hash| AgreementId::of(&hash).long()),
+            agreement: proposal
+                .agreement
+                .map(|hash| AgreementId::from_hash(&hash).long()),
             hash: proposal.agreement.map(|hash| hex(&hash)),
             answers: answers.iter().copied().filter_map(answer_word).collect(),
             clauses: convert_all(&body.text().clauses),
-            changes: changes(&body.first.clauses, &body.text().clauses),
+            changes: compare_clauses(&body.first.clauses, &body.text().clauses),
             at: body
                 .steps
                 .last()
@@ -264,8 +266,8 @@ json_structs! {
     }
 }
 
-impl From<View> for AgreementJson {
-    fn from(view: View) -> Self {
+impl From<ProposalView> for AgreementJson {
+    fn from(view: ProposalView) -> Self {
         // The sides take turns, beginning with the person. Each side's last step has the signature
         // that counts.
         let steps = &view.proposal.body.steps;
@@ -315,7 +317,7 @@ json_structs! {
 
     /// The terms that the answer to an ask would go under.
     pub struct TermsChoiceJson {
-        /// `built_in`, `unsent`, `announced`, `differs`, `cannot_sign`, or the state of the
+        /// `built_in_hash`, `unsent`, `announced`, `differs`, `cannot_sign`, or the state of the
         /// proposal.
         state: Word<TermsState> as String,
         proposal: Option<String>,
@@ -334,7 +336,7 @@ impl TermsChoiceJson {
 
     /// The message id for its state.
     #[must_use]
-    pub fn standing(&self) -> String {
+    pub fn state_message_id(&self) -> String {
         let id = match &self.state {
             Word::Known(TermsState::Proposed) => "terms-under-proposed",
             Word::Known(TermsState::Countered) => "terms-under-countered",
@@ -352,40 +354,40 @@ impl TermsChoiceJson {
     }
 }
 
-impl From<Choice> for TermsChoiceJson {
-    fn from(choice: Choice) -> Self {
-        let state = match choice.standing {
-            Standing::Proposed(proposal) => {
+impl From<TermsChoice> for TermsChoiceJson {
+    fn from(choice: TermsChoice) -> Self {
+        let state = match choice.status {
+            TermsStatus::Proposed(proposal) => {
                 let state = proposal.body.state();
                 let current = &proposal.body.text().clauses;
-                let own = if state == State::Countered {
+                let own = if state == NegotiationState::Countered {
                     &proposal.body.first.clauses
                 } else {
                     current
                 };
                 return Self {
                     state: TermsState::from(state).into(),
-                    proposal: Some(proposal.shown.long()),
+                    proposal: Some(proposal.shown_id.long()),
                     clauses: convert_all(own),
-                    changes: changes(own, current),
+                    changes: compare_clauses(own, current),
                 };
             }
-            Standing::BuiltIn => TermsState::BuiltIn,
-            Standing::Unsent {
+            TermsStatus::BuiltIn => TermsState::BuiltIn,
+            TermsStatus::Unsent {
                 is_announced: false,
             } => TermsState::Unsent,
-            Standing::Unsent { is_announced: true } => TermsState::Announced,
-            Standing::Differs => TermsState::Differs,
-            Standing::CannotSign => TermsState::CannotSign,
+            TermsStatus::Unsent { is_announced: true } => TermsState::Announced,
+            TermsStatus::Differs => TermsState::Differs,
+            TermsStatus::CannotSign => TermsState::CannotSign,
         };
 
-        let own = &choice.mine.clauses;
+        let own = &choice.preferred.clauses;
         Self {
             state: state.into(),
             proposal: None,
             clauses: convert_all(own),
-            changes: match &choice.theirs {
-                Some(company_clauses) => changes(own, company_clauses),
+            changes: match &choice.asked {
+                Some(company_clauses) => compare_clauses(own, company_clauses),
                 None => Vec::new(),
             },
         }
@@ -425,7 +427,7 @@ impl ClauseJson {
     /// Returns its sentence for a reader. A custom clause is shown in all its languages, since all
     /// are signed and they may differ.
     #[must_use]
-    pub fn said(&self, lang: Lang) -> String {
+    pub fn text_in(&self, lang: Lang) -> String {
         let mut sentences = Vec::new();
         if let Some(sentence) = self.sentences.get(lang.as_str()) {
             sentences.push(plain(sentence));
@@ -443,17 +445,17 @@ impl ClauseJson {
 
 impl From<&Clause> for ClauseJson {
     fn from(clause: &Clause) -> Self {
-        let ready = Ready::of(clause);
-        let kept_by = ready.map_or(Enforcement::Promise, |ready| ready.kept_by);
+        let ready = PredefinedClause::matching(clause);
+        let kept_by = ready.map_or(Enforcement::Promise, |ready| ready.enforcement);
         let json = Self {
-            clause: ready.map_or(Self::OWN, |ready| ready.word).to_owned(),
+            clause: ready.map_or(Self::OWN, |ready| ready.keyword).to_owned(),
             text: String::new(),
             kept_by: kept_by.into(),
             machine: clause.machine.clone(),
             sentences: clause.sentences.iter().cloned().collect(),
         };
         Self {
-            text: json.said(Lang::English),
+            text: json.text_in(Lang::English),
             ..json
         }
     }
@@ -475,7 +477,7 @@ pub fn company_letter_stem(subject: &str, who: &str) -> String {
 }
 
 /// The points on which the person's and the company's clauses differ.
-fn changes(person: &[Clause], company: &[Clause]) -> Vec<TermsChangeJson> {
+fn compare_clauses(person: &[Clause], company: &[Clause]) -> Vec<TermsChangeJson> {
     clauses::difference(person, company)
         .into_iter()
         .map(|(person, company)| TermsChangeJson {
@@ -485,8 +487,8 @@ fn changes(person: &[Clause], company: &[Clause]) -> Vec<TermsChangeJson> {
         .collect()
 }
 
-same_cases!(State => TermsState: Proposed, Countered, Accepted, Declined);
-same_cases!(OpenProposalState => State: Proposed, Countered);
+same_cases!(NegotiationState => TermsState: Proposed, Countered, Accepted, Declined);
+same_cases!(OpenProposalState => NegotiationState: Proposed, Countered);
 
 /// The answer that a verb stands for. The first proposal is none.
 fn answer_word(verb: Verb) -> Option<Word<TermsAnswerWord>> {

@@ -78,7 +78,7 @@ impl Listing for MessagesJson {
 impl ThreadJson {
     /// The id of the message that says how it stands, unless there is nothing to say.
     #[must_use]
-    pub fn standing(&self) -> Option<&'static str> {
+    pub fn state_message_id(&self) -> Option<&'static str> {
         if self.awaits_answer {
             Some("threads-awaits")
         } else {
@@ -90,7 +90,7 @@ impl ThreadJson {
 impl MessageJson {
     /// The id of the message that says what became of it. A word of a newer node promises nothing.
     #[must_use]
-    pub fn standing(&self) -> &'static str {
+    pub fn state_message_id(&self) -> &'static str {
         match self.state.known() {
             Some(MessageState::Received) => "threads-received",
             Some(MessageState::Waiting) => "threads-waiting",

@@ -28,7 +28,7 @@ impl Url {
 
     /// Appends a path segment, and escapes it.
     #[must_use]
-    pub fn part(mut self, segment: &str) -> Self {
+    pub fn segment(mut self, segment: &str) -> Self {
         self.0.push('/');
         self.0.extend(utf8_percent_encode(segment, ESCAPED));
         self
@@ -36,7 +36,7 @@ impl Url {
 
     /// Appends a path segment that needs no escaping.
     #[must_use]
-    pub fn word(mut self, segment: &'static str) -> Self {
+    pub fn literal_segment(mut self, segment: &'static str) -> Self {
         self.0.push('/');
         self.0.push_str(segment);
         self
@@ -44,7 +44,7 @@ impl Url {
 
     /// Appends a query parameter, and escapes its value.
     #[must_use]
-    pub fn with(mut self, name: &str, value: &str) -> Self {
+    pub fn with_param(mut self, name: &str, value: &str) -> Self {
         self.0.push(if self.0.contains('?') { '&' } else { '?' });
         self.0.push_str(name);
         self.0.push('=');
@@ -54,9 +54,9 @@ impl Url {
 
     /// Appends a query parameter if it has a value.
     #[must_use]
-    pub fn with_some(self, name: &str, value: Option<&str>) -> Self {
+    pub fn with_optional_param(self, name: &str, value: Option<&str>) -> Self {
         match value {
-            Some(value) => self.with(name, value),
+            Some(value) => self.with_param(name, value),
             None => self,
         }
     }

@@ -26,7 +26,7 @@ pub trait Words: Copy + PartialEq {
     fn word(self) -> &'static str;
 
     /// The variant that has this string form.
-    fn of_word(word: &str) -> Option<Self>;
+    fn from_word(word: &str) -> Option<Self>;
 }
 
 impl<T: Copy + PartialEq + Into<&'static str> + FromStr> Words for T {
@@ -34,7 +34,7 @@ impl<T: Copy + PartialEq + Into<&'static str> + FromStr> Words for T {
         self.into()
     }
 
-    fn of_word(word: &str) -> Option<Self> {
+    fn from_word(word: &str) -> Option<Self> {
         word.parse().ok()
     }
 }
@@ -100,7 +100,7 @@ impl<T: Words> Word<T> {
     /// Parses a string. One that names no variant is retained as [`Word::Unknown`].
     #[must_use]
     pub fn parse(word: &str) -> Self {
-        match T::of_word(word) {
+        match T::from_word(word) {
             Some(case) => Self::Known(case),
             None => Self::Unknown(word.to_owned()),
         }

@@ -1,4 +1,4 @@
 //! Requests for fields, and their answers.
 
-mod alike;
 pub mod routes;
+mod similar_values;

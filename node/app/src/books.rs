@@ -7,52 +7,52 @@ use allod_finance::Books;
 use crate::{
     index::{self, with_index},
     records::labels,
-    server::{Api, Reply, internal},
+    server::{Api, Reply, internal_failure},
 };
 
 /// Held while the books are built, so that only one set is built at a time.
 #[derive(Default)]
-struct Bookkeeping(tokio::sync::Mutex<()>);
+struct BuildLock(tokio::sync::Mutex<()>);
 
 /// Returns the books as of now. Searches and listings go on while they are built.
 pub async fn books(api: &Api) -> Reply<Arc<Books>> {
-    api.to_its_end(build_unless_cached).await
+    api.run_to_completion(build_unless_cached).await
 }
 
 async fn build_unless_cached(api: Api) -> Reply<Arc<Books>> {
-    let lock = api.kept::<Bookkeeping>();
+    let lock = api.state::<BuildLock>();
     let _guard = lock.0.lock().await;
     let lazy_books = with_index(&api, |index| index.lazy_books()).await?;
-    if let Some(books) = lazy_books.made() {
+    if let Some(books) = lazy_books.get_if_built() {
         return Ok(books);
     }
 
-    let building = api.system().blocking(move || {
+    let building = api.system().run_blocking(move || {
         // Building the books is the peak of the node's memory, so what reading has freed is
         // released first.
-        give_back_memory();
+        release_free_memory();
         let books = lazy_books.get();
-        give_back_memory();
+        release_free_memory();
         Ok(books)
     });
-    building.await.map_err(|_| internal("books"))
+    building.await.map_err(|_| internal_failure("books"))
 }
 
 /// Brings the index and the books up to date ahead of their next use. A locked node has neither.
-pub async fn prepare(api: Api) {
+pub async fn warm_up(api: Api) {
     let _ = books(&api).await;
     // A crash may have come between a removal and that of its label. Only the index can tell.
     let _ = labels::forget_unused(&api, None).await;
 }
 
 /// Wipes the index. It waits for books that are being made, since those hold a part of it.
-pub async fn forget(api: &Api) {
-    let lock = api.kept::<Bookkeeping>();
+pub async fn wipe(api: &Api) {
+    let lock = api.state::<BuildLock>();
     let _guard = lock.0.lock().await;
     index::wipe(api).await;
 }
 
-fn give_back_memory() {
+fn release_free_memory() {
     #[cfg(not(target_arch = "wasm32"))]
     allod_platform::process::give_back_memory();
 }

@@ -1,12 +1,12 @@
 //! Routes under `/v1/breaches`, with which a company reports a breach and a person reads such
 //! reports.
 
-use allod_api::{BreachToldJson, CloseBreach, ListBreaches, ReportBreach, told};
-use allod_protocol::exchanges::breach::{self, Tell};
+use allod_api::{BreachToldJson, CloseBreach, ListBreaches, ReportBreach, deliveries_json};
+use allod_protocol::exchanges::breach::{self, NotifyBreach};
 
 use crate::{
-    server::{Api, Reply, Routes, input::selectors, read_optional_time},
-    shards::Others,
+    server::{Api, Reply, Routes, input::parse_selectors, parse_optional_timestamp},
+    shards::OtherShards,
 };
 
 pub fn routes() -> Routes {
@@ -14,16 +14,23 @@ pub fn routes() -> Routes {
         "breaches",
         [
             report_breach,
-            list_breaches = |ListBreaches {}| Ok(breach::List),
-            close_breach = |CloseBreach { id }| Ok(breach::Done(id))
+            list_breaches = |ListBreaches {}| Ok(breach::ListBreaches),
+            close_breach = |CloseBreach { id }| Ok(breach::MarkBreachDone(id))
         ]
     )
 }
 
 /// Handles `POST /v1/breaches`.
-async fn report_breach(api: Api, others: Others, request: ReportBreach) -> Reply<BreachToldJson> {
-    let (own, other_shards) =
-        futures::future::join(tell(&api, request), others.repeat::<BreachToldJson>()).await;
+async fn report_breach(
+    api: Api,
+    others: OtherShards,
+    request: ReportBreach,
+) -> Reply<BreachToldJson> {
+    let (own, other_shards) = futures::future::join(
+        notify_affected(&api, request),
+        others.forward_request::<BreachToldJson>(),
+    )
+    .await;
     let mut total = own?;
     for (_, BreachToldJson { told, untold }) in other_shards {
         total.told.extend(told);
@@ -33,10 +40,10 @@ async fn report_breach(api: Api, others: Others, request: ReportBreach) -> Reply
 }
 
 /// Notifies the customers of this shard whom the breach affects, a page at a time.
-async fn tell(api: &Api, request: ReportBreach) -> Reply<BreachToldJson> {
-    let since = read_optional_time(&request.since)?;
-    let mut command = Tell {
-        selectors: selectors(&request.selectors)?,
+async fn notify_affected(api: &Api, request: ReportBreach) -> Reply<BreachToldJson> {
+    let since = parse_optional_timestamp(&request.since)?;
+    let mut command = NotifyBreach {
+        selectors: parse_selectors(&request.selectors)?,
         since,
         text: request.text,
         dry_run: request.dry_run,
@@ -51,7 +58,7 @@ async fn tell(api: &Api, request: ReportBreach) -> Reply<BreachToldJson> {
                 total.untold.push(name);
             }
         }
-        total.told.extend(told(deliveries));
+        total.told.extend(deliveries_json(deliveries));
         if next.is_none() {
             return Ok(total);
         }

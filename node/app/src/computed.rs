@@ -5,7 +5,7 @@
 
 use allod_api::{YEARLY_KWH, YEARLY_KWH_RANGE};
 use allod_core::failure::NodeRefusal;
-use allod_finance::computed::{self, AsOf, Lack};
+use allod_finance::computed::{self, AsOf, MissingData};
 use allod_protocol::{
     model::{
         answer::{MonthlyAnswers, SOURCE_COMPUTED},
@@ -15,9 +15,9 @@ use allod_protocol::{
         time::Timestamp,
         value::{Scalar, Value},
     },
-    operations::view::Grants,
-    record::answers::{FixedAnswer, List},
-    step::command::{self, Direction, FieldView, GrantState, Missing, Page},
+    operations::view::ListGrants,
+    record::answers::{FixedAnswer, ListFixedAnswers},
+    step::command::{self, Direction, FieldView, GrantState, OnMissingField, Page},
 };
 use allod_search::Index;
 use jiff::civil::Date;
@@ -32,23 +32,27 @@ use crate::{
 const YEARLY_STEP_KWH: i64 = 500;
 
 /// One answer as it would be disclosed now.
-pub struct Computed {
+pub struct AnswerState {
     pub answer: ComputedAnswer,
-    pub value: Result<Scalar, Lack>,
+    pub value: Result<Scalar, MissingData>,
     /// Whether it was disclosed this month, and so can't change before the next.
     pub is_fixed: bool,
 }
 
 /// The present month, by the node's clock and time zone.
-pub fn as_of(api: &Api) -> AsOf {
-    AsOf::at(api.now(), api.system().zone())
+pub fn current_month(api: &Api) -> AsOf {
+    AsOf::month_containing(api.now(), api.system().zone())
 }
 
 /// Looks up or computes these answers, in their order. This fixes none of them.
 ///
 /// # Errors
 /// The node is a company's, whose records are about other people.
-pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<Vec<Computed>> {
+pub async fn evaluate(
+    api: &Api,
+    as_of: &AsOf,
+    answers: &[ComputedAnswer],
+) -> Reply<Vec<AnswerState>> {
     if answers.is_empty() {
         return Ok(Vec::new());
     }
@@ -56,17 +60,19 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<V
         return Err(Refusal::AnswersOfPersons {}.into());
     }
 
-    let fixed = api.output(List).await?;
+    let fixed = api.output(ListFixedAnswers).await?;
     let as_of = as_of.clone();
     let answers = answers.to_vec();
     with_index(api, move |index| {
         let evaluate_one = |answer| {
-            let fixed = fixed.iter().find(|fixed| fixed.is(answer, as_of.month()));
+            let fixed = fixed
+                .iter()
+                .find(|fixed| fixed.is_for(answer, as_of.month()));
             let value = match fixed {
                 Some(fixed) => Ok(fixed.value.clone()),
                 None => compute(index, answer, &as_of),
             };
-            Computed {
+            AnswerState {
                 answer,
                 value,
                 is_fixed: fixed.is_some(),
@@ -79,7 +85,7 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<V
 
 /// Computes an answer. A typed yearly usage stands in for missing readings, and is rounded as they
 /// are.
-fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Scalar, Lack> {
+fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Scalar, MissingData> {
     let missing_input = match computed::compute(index, answer, as_of) {
         Err(missing_input) if answer == ComputedAnswer::EnergyYearly => missing_input,
         outcome => return outcome,
@@ -96,7 +102,7 @@ fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Sc
 pub fn typed_kwh(index: &Index) -> Option<u32> {
     let (record, field) = YEARLY_KWH.rsplit_once('/')?;
     index
-        .text(record, field)?
+        .field_text(record, field)?
         .parse()
         .ok()
         .filter(|kwh| YEARLY_KWH_RANGE.contains(kwh))
@@ -106,9 +112,9 @@ pub fn typed_kwh(index: &Index) -> Option<u32> {
 ///
 /// # Errors
 /// A selector has a `*` or an unknown name, or an answer lacks its inputs.
-pub async fn leaving(api: &Api, selectors: &[Selector]) -> Reply<MonthlyAnswers> {
-    let as_of = as_of(api);
-    let values = values(api, &as_of, selectors, Missing::Refused).await?;
+pub async fn answers_to_lend(api: &Api, selectors: &[Selector]) -> Reply<MonthlyAnswers> {
+    let as_of = current_month(api);
+    let values = evaluate_selectors(api, &as_of, selectors, OnMissingField::Refuse).await?;
     Ok(MonthlyAnswers {
         month: as_of.month(),
         values,
@@ -117,30 +123,30 @@ pub async fn leaving(api: &Api, selectors: &[Selector]) -> Reply<MonthlyAnswers>
 
 /// Evaluates the answers that these selectors name. `missing` says whether one that is unknown or
 /// lacks its inputs is skipped or refused.
-async fn values(
+async fn evaluate_selectors(
     api: &Api,
     as_of: &AsOf,
     selectors: &[Selector],
-    missing: Missing,
+    missing: OnMissingField,
 ) -> Reply<Vec<(ComputedAnswer, Scalar)>> {
     let mut answers = Vec::new();
     for selector in selectors {
-        match ComputedAnswer::named_by(selector) {
+        match ComputedAnswer::from_selector(selector) {
             Ok(answer) => answers.extend(answer),
-            Err(refusal) if missing == Missing::Refused => return Err(refusal.into()),
+            Err(refusal) if missing == OnMissingField::Refuse => return Err(refusal.into()),
             Err(_) => {}
         }
     }
 
     let mut values = Vec::new();
-    if missing == Missing::Skipped && api.is_company() {
+    if missing == OnMissingField::Skip && api.is_company() {
         return Ok(values);
     }
 
-    for Computed { answer, value, .. } in all(api, as_of, &answers).await? {
+    for AnswerState { answer, value, .. } in evaluate(api, as_of, &answers).await? {
         match value {
             Ok(value) => values.push((answer, value)),
-            Err(_) if missing == Missing::Skipped => {}
+            Err(_) if missing == OnMissingField::Skip => {}
             Err(missing_input) => {
                 let path = answer.as_str().to_owned();
                 let missing = missing_input.as_str().to_owned();
@@ -152,13 +158,13 @@ async fn values(
 }
 
 /// Adds the answers among these selectors to the engine's preview of the others.
-pub async fn preview(
+pub async fn add_to_preview(
     api: &Api,
     selectors: &[Selector],
-    missing: Missing,
+    missing: OnMissingField,
     views: &mut Vec<FieldView>,
 ) -> Reply<()> {
-    let as_of = as_of(api);
+    let as_of = current_month(api);
 
     // An older home may have a record at an answer's path, which is never lent.
     views.retain(|view| {
@@ -167,10 +173,10 @@ pub async fn preview(
             .is_none_or(|selector| !selector.kind().is_computed())
     });
 
-    for (answer, value) in values(api, &as_of, selectors, missing).await? {
+    for (answer, value) in evaluate_selectors(api, &as_of, selectors, missing).await? {
         views.push(FieldView {
             selector: Some(answer.selector()),
-            ..view(answer, value, as_of.start_of(as_of.first))
+            ..answer_view(answer, value, as_of.start_of(as_of.first_day))
         });
     }
     Ok(())
@@ -178,7 +184,7 @@ pub async fn preview(
 
 /// Replaces each answer of a preview by the value that this peer holds, which may be that of an
 /// earlier month.
-pub async fn as_lent(
+pub async fn replace_with_lent_values(
     api: &Api,
     peer: String,
     selectors: &[Selector],
@@ -191,8 +197,8 @@ pub async fn as_lent(
         return Ok(());
     }
 
-    let fixed = api.output(List).await?;
-    let list_grants = Grants {
+    let fixed = api.output(ListFixedAnswers).await?;
+    let list_grants = ListGrants {
         direction: Some(Direction::Given),
         peer: Some(peer),
         page: Page::ALL,
@@ -223,13 +229,13 @@ pub async fn as_lent(
 
 /// Reads own paths, if some of them are answers. A record such as `answer/age` gives its answers
 /// that have a value.
-pub async fn get(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
+pub async fn read_paths(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
     if !paths.iter().any(|path| record_of(path).kind.is_computed()) {
         return Ok(None);
     }
 
     let mut views = Vec::new();
-    let month = as_of(api);
+    let month = current_month(api);
     for path in paths {
         views.extend(read_path(api, &month, path).await?);
     }
@@ -269,16 +275,16 @@ async fn read_path(api: &Api, month: &AsOf, path: &Path) -> Reply<Vec<FieldView>
             .await;
     }
 
-    let mut found = values(api, month, &selectors, Missing::Skipped).await?;
+    let mut found = evaluate_selectors(api, month, &selectors, OnMissingField::Skip).await?;
     if found.is_empty() {
         // This fails with the reason why there is no value.
-        found = values(api, month, &selectors, Missing::Refused).await?;
+        found = evaluate_selectors(api, month, &selectors, OnMissingField::Refuse).await?;
     }
 
-    let at = month.start_of(month.first);
+    let at = month.start_of(month.first_day);
     Ok(found
         .into_iter()
-        .map(|(answer, value)| view(answer, value, at))
+        .map(|(answer, value)| answer_view(answer, value, at))
         .collect())
 }
 
@@ -288,7 +294,7 @@ pub async fn history(api: &Api, path: &str) -> Reply<Option<Vec<FieldView>>> {
         return Ok(None);
     };
 
-    let fixed = api.output(List).await?;
+    let fixed = api.output(ListFixedAnswers).await?;
     let versions = fixed.iter().filter(|fixed| fixed.answer == answer);
     let mut views = Vec::new();
     for (fixed, version) in versions.zip(1..) {
@@ -304,14 +310,14 @@ pub async fn history(api: &Api, path: &str) -> Reply<Option<Vec<FieldView>>> {
 /// A fixed answer as a field, dated to the start of its month.
 fn fixed_view(api: &Api, fixed: &FixedAnswer) -> FieldView {
     let first_day = Date::new(fixed.month.year, fixed.month.month, 1).unwrap_or_default();
-    view(
+    answer_view(
         fixed.answer,
         fixed.value.clone(),
-        as_of(api).start_of(first_day),
+        current_month(api).start_of(first_day),
     )
 }
 
-fn view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
+fn answer_view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
     FieldView::new(
         answer.as_str().to_owned(),
         Value::Scalar(value),
@@ -323,7 +329,7 @@ fn view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
 
 /// Each answer with the value that would be disclosed now, or `None` if its inputs are missing.
 /// This fixes none of them.
-pub async fn current(api: &Api) -> Reply<Vec<(ComputedAnswer, Option<Scalar>)>> {
+pub async fn current_values(api: &Api) -> Reply<Vec<(ComputedAnswer, Option<Scalar>)>> {
     if api.is_company() {
         return Ok(ComputedAnswer::iter()
             .map(|answer| (answer, None))
@@ -331,7 +337,7 @@ pub async fn current(api: &Api) -> Reply<Vec<(ComputedAnswer, Option<Scalar>)>> 
     }
 
     let answers: Vec<_> = ComputedAnswer::iter().collect();
-    let states = all(api, &as_of(api), &answers).await?;
+    let states = evaluate(api, &current_month(api), &answers).await?;
     Ok(states
         .into_iter()
         .map(|state| (state.answer, state.value.ok()))

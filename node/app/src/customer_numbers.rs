@@ -12,7 +12,7 @@ use allod_protocol::{
 
 use crate::{
     index::with_index,
-    server::{Api, Reply, input::record_path},
+    server::{Api, Reply, input::parse_record_path},
 };
 
 /// How many records the engine links in one step.
@@ -33,7 +33,7 @@ pub async fn link_numbers(api: &Api, numbers: HashSet<String>) -> Reply<()> {
     }
 
     let records = with_index(api, move |index| index.unlinked_with_numbers(&numbers)).await?;
-    let paths = records.iter().map(|record| record_path(record));
+    let paths = records.iter().map(|record| parse_record_path(record));
     let paths = paths.collect::<Result<_, _>>()?;
     link_records(api, paths).await
 }

@@ -40,19 +40,19 @@ struct FieldWatchers(Arc<()>);
 
 /// Whether anybody wants an event for each field of a large import.
 pub fn are_fields_watched(api: &Api) -> bool {
-    Arc::strong_count(&api.kept::<FieldWatchers>().0) > 1
+    Arc::strong_count(&api.state::<FieldWatchers>().0) > 1
 }
 
 /// Handles `GET /v1/watch`.
 async fn watch_all(api: Api, headers: HeaderMap, request: Watch) -> Reply<Response> {
-    let permit = Arc::clone(&api.kept::<WatcherLimit>().0).try_acquire_owned();
+    let permit = Arc::clone(&api.state::<WatcherLimit>().0).try_acquire_owned();
     let permit = permit.map_err(|_| NodeRefusal::TooManyWatchers {
         most: WATCHERS_MAX as u64,
     })?;
 
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok());
     let watcher = Watcher::new(api.event_buffer(), last_id, api.stopping(), permit);
-    let field_watcher = (!request.coarse).then(|| Arc::clone(&api.kept::<FieldWatchers>().0));
+    let field_watcher = (!request.coarse).then(|| Arc::clone(&api.state::<FieldWatchers>().0));
 
     // The stream owns `field_watcher`, so that it counts for as long as the stream lives.
     let environment = api.system().environment();

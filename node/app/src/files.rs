@@ -9,6 +9,6 @@ mod store;
 pub use allod_protocol::record::files::ORIGINAL;
 
 pub use self::store::{
-    StoredFile, after_removal, find, fingerprint, is_named, keep_tidy, put, put_answer, read,
-    remove_unnamed, wake,
+    StoredFile, clean_up_after_removal, clean_up_forever, find_file, fingerprint, is_named,
+    read_file, remove_unnamed, store_answer_file, store_file, wake_cleanup,
 };

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use allod_api::{AcceptGift, GiftJson, Items, ListGifts, RefuseGift, ShowGift, told};
+use allod_api::{AcceptGift, GiftJson, Items, ListGifts, RefuseGift, ShowGift, deliveries_json};
 use allod_protocol::{
     model::path::Kind,
-    sharing::gift::acceptance::{Decide, Decided, Decisions},
+    sharing::gift::acceptance::{Decide, GetDecision, ListDecisions},
     step::command,
 };
 
 use crate::{
     index::with_index,
-    server::{Api, Reply, Routes, input::read_kind},
+    server::{Api, Reply, Routes, input::parse_kind},
 };
 
 /// Records that are named as examples.
@@ -23,42 +23,44 @@ pub fn routes() -> Routes {
 
 /// Handles `GET /v1/gifts`.
 async fn list_gifts(api: Api, _: ListGifts) -> Reply<Items<GiftJson>> {
-    let given = with_index(&api, |index| index.gifts()).await?.into_iter();
+    let given = with_index(&api, |index| index.gift_counts())
+        .await?
+        .into_iter();
     let counts: BTreeMap<_, _> = given
         .filter_map(|(giver, kind, records)| Some(((giver, Kind::parse(&kind).ok()?), records)))
         .collect();
     let decisions = api
-        .output(Decisions(counts.keys().cloned().collect()))
+        .output(ListDecisions(counts.keys().cloned().collect()))
         .await?;
 
     let mut gifts = Vec::new();
     for decision in decisions {
         let key = (decision.giver, decision.kind.clone());
         let records = counts.get(&key).copied().unwrap_or(0);
-        gifts.push(GiftJson::of(decision, records));
+        gifts.push(GiftJson::new(decision, records));
     }
-    Ok(Items::all(gifts))
+    Ok(Items::single_page(gifts))
 }
 
 /// Handles `GET /v1/gifts/{name}`.
 async fn one_gift(api: Api, ShowGift { name: peer, kind }: ShowGift) -> Reply<GiftJson> {
     let decision = api
-        .output(Decided {
+        .output(GetDecision {
             peer,
-            kind: read_kind(&kind)?,
+            kind: parse_kind(&kind)?,
         })
         .await?;
 
     let giver = decision.giver;
-    let mut newest = with_index(&api, move |index| index.given(giver, &kind)).await?;
-    let gift = GiftJson::of(decision, newest.len() as u64);
+    let mut newest = with_index(&api, move |index| index.gift_paths(giver, &kind)).await?;
+    let gift = GiftJson::new(decision, newest.len() as u64);
     newest.truncate(NEWEST_SHOWN);
     Ok(GiftJson { newest, ..gift })
 }
 
 /// Handles `POST /v1/gifts/{name}/accept`.
 async fn accept_gift(api: Api, AcceptGift { name: peer, kind }: AcceptGift) -> Reply<GiftJson> {
-    let kind = read_kind(&kind)?;
+    let kind = parse_kind(&kind)?;
     decide(
         &api,
         Decide {
@@ -72,7 +74,7 @@ async fn accept_gift(api: Api, AcceptGift { name: peer, kind }: AcceptGift) -> R
 
 /// Handles `POST /v1/gifts/{name}/refuse`.
 async fn refuse_gift(api: Api, RefuseGift { name: peer, kind }: RefuseGift) -> Reply<GiftJson> {
-    let kind = read_kind(&kind)?;
+    let kind = parse_kind(&kind)?;
     decide(
         &api,
         Decide {
@@ -86,7 +88,7 @@ async fn refuse_gift(api: Api, RefuseGift { name: peer, kind }: RefuseGift) -> R
 
 /// Stores a decision. Unwanted gifts are given back even if the caller disconnects.
 async fn decide(api: &Api, command: Decide) -> Reply<GiftJson> {
-    api.to_its_end(|api| decide_and_give_back(api, command))
+    api.run_to_completion(|api| decide_and_give_back(api, command))
         .await
 }
 
@@ -95,8 +97,8 @@ async fn decide_and_give_back(api: Api, command: Decide) -> Reply<GiftJson> {
 
     let giver = decision.giver;
     let kind = decision.kind.to_string();
-    let records = with_index(&api, move |index| index.given(giver, &kind)).await?;
-    let mut gift = GiftJson::of(decision, records.len() as u64);
+    let records = with_index(&api, move |index| index.gift_paths(giver, &kind)).await?;
+    let mut gift = GiftJson::new(decision, records.len() as u64);
 
     for grant in unwanted_grants {
         let (_, deliveries) = api
@@ -104,7 +106,7 @@ async fn decide_and_give_back(api: Api, command: Decide) -> Reply<GiftJson> {
                 grant: grant.long(),
             })
             .await?;
-        gift.told = told(deliveries);
+        gift.told = deliveries_json(deliveries);
     }
     Ok(gift)
 }

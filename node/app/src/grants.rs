@@ -6,12 +6,12 @@ use std::time::Duration;
 use allod_api::{
     FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantJson, GrantedJson, Items, Lend,
     ListGrants, ListUses, PreviewGrant, RevokeGrant, ShowAccess, ShowGrant, ShowUseTotals,
-    UsedJson, convert_all, told,
+    UsedJson, convert_all, deliveries_json,
 };
 use allod_protocol::{
     operations::view,
-    sharing::{terms::choice::Loan, usage::totals::UseTotals},
-    step::command::{self, GrantState, Lending, Missing, Mode, Page},
+    sharing::{terms::choice::PlannedGrant, usage::totals::ReadUseTotals},
+    step::command::{self, GrantState, Lending, Mode, OnMissingField, Page},
 };
 
 use crate::{
@@ -19,8 +19,8 @@ use crate::{
     log::entry_json,
     server::{
         Api, Reply, Routes, bad_parameter,
-        input::{field_path, read_mode_for, require_purpose, selectors},
-        page, read_optional_time,
+        input::{parse_field_path, parse_selectors, require_mode_for, require_purpose},
+        parse_optional_timestamp, parse_page,
     },
 };
 
@@ -35,7 +35,7 @@ pub fn routes() -> Routes {
             revoke = |RevokeGrant { id }| Ok(command::RevokeGrant { grant: id }),
             give_back,
             used,
-            use_totals = |ShowUseTotals { name }| Ok(UseTotals(name)),
+            use_totals = |ShowUseTotals { name }| Ok(ReadUseTotals(name)),
             access
         ]
     )
@@ -43,18 +43,18 @@ pub fn routes() -> Routes {
 
 /// Handles `POST /v1/grants`.
 async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
-    let selectors = selectors(&request.selectors)?;
-    let mode = read_mode_for(request.mode.as_ref(), [&selectors, &[]])?;
+    let selectors = parse_selectors(&request.selectors)?;
+    let mode = require_mode_for(request.mode.as_ref(), [&selectors, &[]])?;
     let lending = Lending {
         peer: request.peer,
         selectors,
         purpose: require_purpose(&request.purpose)?,
-        until: read_optional_time(&request.until)?,
+        until: parse_optional_timestamp(&request.until)?,
         mode,
         terms: request.terms,
     };
 
-    let loan = Loan::Unasked {
+    let loan = PlannedGrant::Unasked {
         peer: lending.peer.clone(),
         purpose: lending.purpose.clone(),
     };
@@ -65,7 +65,8 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     };
 
     let terms = lending.terms.clone();
-    let granted = crate::terms::lend(&api, loan, terms, &lending.selectors, make_command).await?;
+    let granted =
+        crate::terms::lend_under_terms(&api, loan, terms, &lending.selectors, make_command).await?;
     Ok(granted.into())
 }
 
@@ -73,15 +74,17 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
 async fn grants(api: Api, request: ListGrants) -> Reply<Items<GrantJson>> {
     let direction = request.direction;
     let peer = request.peer;
-    let page = page(request.limit, request.after)?;
+    let page = parse_page(request.limit, request.after)?;
 
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
         let listing = view::stepwise::Grants(direction);
-        return Ok(Items::of(crate::listings::page(&api, listing, page).await?));
+        return Ok(Items::from_listing(
+            crate::listings::read_page(&api, listing, page).await?,
+        ));
     }
 
-    api.answer(view::Grants {
+    api.answer(view::ListGrants {
         direction,
         peer,
         page,
@@ -98,11 +101,11 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
         as_lent,
     } = request;
     let missing = if skip_missing {
-        Missing::Skipped
+        OnMissingField::Skip
     } else {
-        Missing::Refused
+        OnMissingField::Refuse
     };
-    let requested = selectors(&texts)?;
+    let requested = parse_selectors(&texts)?;
 
     // The engine knows only stored fields. It also gets an empty request, which it refuses.
     let mut stored = requested.clone();
@@ -128,13 +131,13 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     {
         replace(&api, peer, &requested, &mut fields).await?;
     }
-    Ok(Items::all(fields))
+    Ok(Items::single_page(fields))
 }
 
 /// Handles `GET /v1/grants/{id}`.
 async fn grant_detail(api: Api, ShowGrant { id, brief }: ShowGrant) -> Reply<GrantDetailJson> {
     if brief {
-        let grant = api.output(view::OneGrant(id)).await?.into();
+        let grant = api.output(view::ReadGrant(id)).await?.into();
         return Ok(GrantDetailJson {
             grant,
             entries: Vec::new(),
@@ -152,7 +155,7 @@ async fn grant_detail(api: Api, ShowGrant { id, brief }: ShowGrant) -> Reply<Gra
 
 /// Handles `POST /v1/grants/{id}/give-back`.
 async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBackJson> {
-    let grant = api.output(view::OneGrant(id.clone())).await?;
+    let grant = api.output(view::ReadGrant(id.clone())).await?;
     let removes_values = remove && grant.mode == Mode::Give;
 
     // The values of a gift can also be removed after it has ended.
@@ -168,7 +171,7 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
     };
     Ok(GaveBackJson {
         grant: grant.grant,
-        told: told(deliveries),
+        told: deliveries_json(deliveries),
         removed,
     })
 }
@@ -192,7 +195,7 @@ async fn remove_given_values(api: &Api, grant: &str) -> Reply<u64> {
 
     if total > 0 {
         // The removed values leave memory too.
-        books::forget(api).await;
+        books::wipe(api).await;
     }
     Ok(total)
 }
@@ -200,8 +203,8 @@ async fn remove_given_values(api: &Api, grant: &str) -> Reply<u64> {
 /// Handles `GET /v1/used`.
 async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     let peer = request.peer;
-    let since = read_optional_time(&request.since)?;
-    let Page { limit, mut after } = page(request.limit, request.after)?;
+    let since = parse_optional_timestamp(&request.since)?;
+    let Page { limit, mut after } = parse_page(request.limit, request.after)?;
     let mut items = Vec::new();
 
     // One step searches only some of the reports, so that other commands get their turn.
@@ -211,7 +214,7 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
             after,
         };
         let found = api
-            .output(view::Used {
+            .output(view::ListUses {
                 peer: peer.clone(),
                 since,
                 page,
@@ -235,19 +238,22 @@ async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
     match (request.path, request.peer) {
         #[cfg(not(target_arch = "wasm32"))]
         (Some(path), None) if api.is_company() => {
-            let mut grants =
-                crate::listings::all(&api, view::stepwise::Access(field_path(&path)?)).await?;
+            let mut grants = crate::listings::collect_all(
+                &api,
+                view::stepwise::Access(parse_field_path(&path)?),
+            )
+            .await?;
             grants.sort_by_key(|grant| grant.from);
-            Ok(Items::all(grants))
+            Ok(Items::single_page(grants))
         }
         (Some(path), None) => {
             api.answer(view::AccessField {
-                path: field_path(&path)?,
+                path: parse_field_path(&path)?,
             })
             .await
         }
         (None, peer @ Some(_)) => {
-            api.answer(view::Grants {
+            api.answer(view::ListGrants {
                 direction: None,
                 peer,
                 page: Page::ALL,

@@ -3,7 +3,7 @@
 use allod_api::{Items, KindJson, ListKinds, ListOfKind, SortedRecordJson};
 use allod_search::Index;
 
-use crate::server::{Api, Reply, Routes, internal};
+use crate::server::{Api, Reply, Routes, internal_failure};
 
 /// The most results in one answer.
 pub(crate) const FOUND_MAX: usize = 1_000;
@@ -22,7 +22,8 @@ pub async fn with_index<T: Send + 'static>(
     work: impl FnOnce(&mut Index) -> T + Send + 'static,
 ) -> Reply<T> {
     // This runs in its own task, so that the index is not lost when a caller disconnects.
-    api.to_its_end(|api| refresh_and_run(api, work)).await
+    api.run_to_completion(|api| refresh_and_run(api, work))
+        .await
 }
 
 async fn refresh_and_run<T: Send + 'static>(
@@ -30,20 +31,22 @@ async fn refresh_and_run<T: Send + 'static>(
     work: impl FnOnce(&mut Index) -> T + Send + 'static,
 ) -> Reply<T> {
     let host = &api.host;
-    let shared = api.kept::<SharedIndex>();
+    let shared = api.state::<SharedIndex>();
     let mut slot = shared.lock().await;
     let changes = &host.event_buffer.changes;
-    let mut index = Index::refreshed(slot.take(), &*host.system, changes, &host.name).await?;
+    let mut index = Index::refresh(slot.take(), &*host.system, changes, &host.name).await?;
 
-    let working = host.system.blocking(move || Ok((work(&mut index), index)));
-    let (output, index) = working.await.map_err(|_| internal("index"))?;
+    let working = host
+        .system
+        .run_blocking(move || Ok((work(&mut index), index)));
+    let (output, index) = working.await.map_err(|_| internal_failure("index"))?;
     *slot = Some(index);
     Ok(output)
 }
 
 /// Reads the index without updating it. Returns `None` if it is in use, or if there is none.
 pub fn peek<T>(api: &Api, read: impl FnOnce(&Index) -> T) -> Option<T> {
-    api.kept::<SharedIndex>()
+    api.state::<SharedIndex>()
         .try_lock()
         .ok()?
         .as_ref()
@@ -52,12 +55,12 @@ pub fn peek<T>(api: &Api, read: impl FnOnce(&Index) -> T) -> Option<T> {
 
 /// Wipes the index.
 pub async fn wipe(api: &Api) {
-    *api.kept::<SharedIndex>().lock().await = None;
+    *api.state::<SharedIndex>().lock().await = None;
 }
 
 /// Handles `GET /v1/kinds`.
 async fn kinds(api: Api, _: ListKinds) -> Reply<Items<KindJson>> {
-    let kinds = with_index(&api, |index| index.kinds()).await?;
+    let kinds = with_index(&api, |index| index.kind_counts()).await?;
     Ok(kinds
         .into_iter()
         .map(|(kind, records)| KindJson { kind, records })
@@ -71,7 +74,10 @@ async fn of_kind(api: Api, request: ListOfKind) -> Reply<Items<SortedRecordJson>
     let skip = u32::try_from(skip).unwrap_or(u32::MAX);
     let limit = u32::try_from(limit).unwrap_or(u32::MAX);
 
-    let records = with_index(&api, move |index| index.records(&request.kind, skip, limit)).await?;
+    let records = with_index(&api, move |index| {
+        index.list_records(&request.kind, skip, limit)
+    })
+    .await?;
     Ok(records
         .into_iter()
         .map(|(record, fields)| SortedRecordJson { record, fields })

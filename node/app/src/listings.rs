@@ -6,7 +6,7 @@
 use allod_protocol::{
     model::id::RelationshipId,
     operations::view::{
-        stepwise::{self, Dated, HasMorePeers, Step, Stepwise},
+        stepwise::{self, Dated, HasMorePeers, ReadPart, Stepwise},
         verify_counts,
     },
     step::command::{EntryView, Listing, Output, Page, VerifiedView},
@@ -27,7 +27,7 @@ async fn for_each<L: Stepwise>(
     let mut after = None;
     loop {
         let part = api
-            .output(Step {
+            .output(ReadPart {
                 listing: listing.clone(),
                 after,
             })
@@ -44,14 +44,14 @@ async fn for_each<L: Stepwise>(
 }
 
 /// All items of a listing, customer by customer.
-pub(crate) async fn all<L: Stepwise>(api: &Api, listing: L) -> Reply<Vec<L::Item>> {
+pub(crate) async fn collect_all<L: Stepwise>(api: &Api, listing: L) -> Reply<Vec<L::Item>> {
     let mut items = Vec::new();
     for_each(api, listing, |item| items.push(item)).await?;
     Ok(items)
 }
 
 /// A page of a listing: oldest first, or customer by customer in a large company.
-pub(crate) async fn page<T: Output, L: Stepwise<Item = Dated<T>>>(
+pub(crate) async fn read_page<T: Output, L: Stepwise<Item = Dated<T>>>(
     api: &Api,
     listing: L,
     page: Page,
@@ -59,15 +59,15 @@ pub(crate) async fn page<T: Output, L: Stepwise<Item = Dated<T>>>(
     let cursor_customer = page
         .after
         .as_deref()
-        .and_then(|after| RelationshipId::whole(after.split_once('.')?.0));
+        .and_then(|after| RelationshipId::parse(after.split_once('.')?.0));
     let is_by_customer = cursor_customer.is_some() || api.output(HasMorePeers(BY_TIME_MAX)).await?;
 
     let Listing { items, next } = if is_by_customer {
-        by_customer(api, listing, cursor_customer, &page).await?
+        read_page_by_customer(api, listing, cursor_customer, &page).await?
     } else {
-        let mut items = all(api, listing).await?;
+        let mut items = collect_all(api, listing).await?;
         items.sort_by_key(|dated| dated.at);
-        page.of(items, |dated| dated.cursor.clone())
+        page.select(items, |dated| dated.cursor.clone())
     };
     Ok(Listing {
         items: items.into_iter().map(|dated| dated.item).collect(),
@@ -77,7 +77,7 @@ pub(crate) async fn page<T: Output, L: Stepwise<Item = Dated<T>>>(
 
 /// Here a cursor is the customer's id, a dot, and the item's own cursor. `from` is the customer of
 /// the page's cursor.
-async fn by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
+async fn read_page_by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
     api: &Api,
     listing: L,
     from: Option<RelationshipId>,
@@ -88,7 +88,7 @@ async fn by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
     let mut found = Vec::new();
     loop {
         let part = api
-            .output(Step {
+            .output(ReadPart {
                 listing: listing.clone(),
                 after,
             })
@@ -105,7 +105,7 @@ async fn by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
 
         after = part.next;
         if after.is_none() || found.len() > page.limit {
-            return Ok(page.of(found, |dated| dated.cursor.clone()));
+            return Ok(page.select(found, |dated| dated.cursor.clone()));
         }
     }
 }

@@ -15,14 +15,14 @@ use allod_protocol::{
 };
 use serde_json::{Map, Value};
 
-use crate::server::{Api, Reply, Routes, page, read_optional_time};
+use crate::server::{Api, Reply, Routes, parse_optional_timestamp, parse_page};
 
 pub fn routes() -> Routes {
     routes!("log", [log, latest, recent, verify])
 }
 
 /// Returns a message's English text, and its id and facts.
-fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, LineJson) {
+fn render_line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, LineJson) {
     let mut message_facts = Facts::none();
     let mut json = Map::new();
     for (name, text) in facts {
@@ -50,7 +50,7 @@ fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, Li
 
 /// An entry of a log, with its summary in English.
 pub fn entry_json(entry: EntryView) -> EntryJson {
-    let (summary, summary_of) = line(entry.summary);
+    let (summary, summary_of) = render_line(entry.summary);
     EntryJson {
         at: Time(entry.at),
         peer: entry.peer,
@@ -65,7 +65,7 @@ pub fn entry_json(entry: EntryView) -> EntryJson {
     }
 }
 
-fn entries(listing: command::Listing<EntryView>) -> Items<EntryJson> {
+fn entries_json(listing: command::Listing<EntryView>) -> Items<EntryJson> {
     Items {
         items: listing.items.into_iter().map(entry_json).collect(),
         next: listing.next,
@@ -75,15 +75,17 @@ fn entries(listing: command::Listing<EntryView>) -> Items<EntryJson> {
 /// Handles `GET /v1/log`.
 async fn log(api: Api, request: ReadLog) -> Reply<Items<EntryJson>> {
     let peer = request.peer;
-    let since = read_optional_time(&request.since)?;
-    let page = page(request.limit, request.after)?;
+    let since = parse_optional_timestamp(&request.since)?;
+    let page = parse_page(request.limit, request.after)?;
 
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
-        let listing = crate::listings::page(&api, view::stepwise::Log(since), page).await?;
-        return Ok(entries(listing));
+        let listing = crate::listings::read_page(&api, view::stepwise::Log(since), page).await?;
+        return Ok(entries_json(listing));
     }
-    Ok(entries(api.output(view::Log { peer, since, page }).await?))
+    Ok(entries_json(
+        api.output(view::ListEntries { peer, since, page }).await?,
+    ))
 }
 
 /// Handles `GET /v1/latest`.
@@ -94,21 +96,26 @@ async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
 
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
-        return Ok(entries(crate::listings::latest(&api, skip, limit).await?));
+        return Ok(entries_json(
+            crate::listings::latest(&api, skip, limit).await?,
+        ));
     }
-    Ok(entries(
-        api.output(view::Latest { peer, skip, limit }).await?,
+    Ok(entries_json(
+        api.output(view::ListLatestEntries { peer, skip, limit })
+            .await?,
     ))
 }
 
 /// Handles `GET /v1/recent`.
 async fn recent(api: Api, ReadRecent { peer, limit }: ReadRecent) -> Reply<Items<EntryJson>> {
-    let limit = page(limit, None)?.limit;
+    let limit = parse_page(limit, None)?.limit;
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
-        return Ok(entries(crate::listings::latest(&api, 0, limit).await?));
+        return Ok(entries_json(crate::listings::latest(&api, 0, limit).await?));
     }
-    Ok(entries(api.output(view::Recent { peer, limit }).await?))
+    Ok(entries_json(
+        api.output(view::ListRecentEntries { peer, limit }).await?,
+    ))
 }
 
 /// Handles `GET /v1/verify`.
@@ -119,7 +126,7 @@ async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson
         peer => api.output(view::Verify { peer }).await?,
     };
 
-    let (gaps, gaps_of) = verified.gaps.into_iter().map(line).unzip();
+    let (gaps, gaps_of) = verified.gaps.into_iter().map(render_line).unzip();
     let heads = verified
         .heads
         .into_iter()

@@ -25,20 +25,20 @@ use allod_core::{
 };
 use allod_protocol::{
     model::{codec::Coded, limits::MARKETS_MAX, market::MarketUrl, refusal::Refusal},
-    peer::markets::Markets,
+    peer::markets::ManageMarkets,
 };
 use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use self::{
-    plan::{Plan, Replica},
-    renewal::{Finding, Place, Work},
-    snapshot::Marks,
+    plan::{BackupPlan, Replica},
+    renewal::{BackupSlot, RemoteState, RenewalState},
+    snapshot::ChangeMarks,
 };
-use crate::server::{Api, Reply, Routes, rows::Row};
+use crate::server::{Api, Reply, Routes, rows::SingletonRow};
 
 /// Changes that follow each other within this time share one renewal.
-const SETTLES_IN: Duration = Duration::from_millis(500);
+const DEBOUNCE: Duration = Duration::from_millis(500);
 /// The pause after a failure doubles, starting from this.
 const PAUSE_MIN: Duration = Duration::from_secs(2);
 /// The longest pause after a failure, which is also that between two rounds without one.
@@ -59,7 +59,7 @@ struct IsRenewed(bool);
 
 impl Coded for IsRenewed {}
 
-impl Row for IsRenewed {
+impl SingletonRow for IsRenewed {
     const NAME: &'static str = RENEWS_MARKET_BACKUP;
 }
 
@@ -72,8 +72,8 @@ pub fn routes() -> Routes {
 
 /// Handles `GET /v1/backups/market`.
 pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJson> {
-    let plan = Plan::load(&api).await?;
-    let targets = targets(&api, &plan).await?;
+    let plan = BackupPlan::load(&api).await?;
+    let targets = load_targets(&api, &plan).await?;
     let leftovers = plan.leftovers(&targets);
     let mut answer = MarketBackupJson {
         state: MarketBackupState::Off.into(),
@@ -86,18 +86,18 @@ pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJ
     if targets.is_empty() {
         return Ok(answer);
     }
-    if !api.row::<IsRenewed>().await?.0 {
+    if !api.load_row::<IsRenewed>().await?.0 {
         return Ok(MarketBackupJson {
             state: MarketBackupState::Restored.into(),
             ..answer
         });
     }
 
-    let work = api.kept::<Work>();
-    let marks = Marks::of(&api).await?;
+    let work = api.state::<RenewalState>();
+    let marks = ChangeMarks::load(&api).await?;
     let mut states = Vec::new();
     for market in &targets {
-        if let Some(state) = state(plan.find(market), work.finding(market), marks) {
+        if let Some(state) = state_at_market(plan.find(market), work.remote_state(market), marks) {
             states.push((state, market));
         }
     }
@@ -117,8 +117,8 @@ pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJ
     }
 
     let is_gone = matches!(
-        work.finding(worst_market),
-        Some(Finding::Lacking | Finding::Newer)
+        work.remote_state(worst_market),
+        Some(RemoteState::Missing | RemoteState::Newer)
     );
     let stored = plan
         .find(worst_market)
@@ -131,24 +131,24 @@ pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJ
 }
 
 /// The state of the backup at one market, or `None` if that market keeps no backups.
-fn state(
+fn state_at_market(
     replica: Option<&Replica>,
-    finding: Option<Finding>,
-    marks: Marks,
+    finding: Option<RemoteState>,
+    marks: ChangeMarks,
 ) -> Option<MarketBackupState> {
     let stored = replica.and_then(|replica| replica.stored.as_ref());
     Some(match finding {
-        Some(Finding::KeepsNone) => return None,
-        Some(Finding::Newer) => MarketBackupState::Superseded,
+        Some(RemoteState::Unsupported) => return None,
+        Some(RemoteState::Newer) => MarketBackupState::Superseded,
         _ if replica.is_some_and(|replica| replica.too_large.is_some()) => {
             MarketBackupState::TooLarge
         }
-        Some(Finding::Failing) => MarketBackupState::Failing,
+        Some(RemoteState::Failing) => MarketBackupState::Failing,
         None => MarketBackupState::Checking,
-        Some(Finding::Ours) if stored.is_some_and(|stored| stored.marks == marks) => {
+        Some(RemoteState::Ours) if stored.is_some_and(|stored| stored.marks == marks) => {
             MarketBackupState::Current
         }
-        Some(Finding::Ours | Finding::Lacking) => MarketBackupState::Behind,
+        Some(RemoteState::Ours | RemoteState::Missing) => MarketBackupState::Behind,
     })
 }
 
@@ -172,23 +172,23 @@ async fn set_market_backup(api: Api, request: SetMarketBackup) -> Reply<MarketBa
         .into());
     }
 
-    api.to_its_end(|api| async move { choose(&api, chosen).await })
+    api.run_to_completion(|api| async move { choose_markets(&api, chosen).await })
         .await?;
     market_backup(api, ShowMarketBackup::new()).await
 }
 
 /// Takes over the backup at these markets. Nothing changes unless all answer, and the first takes
 /// the backup.
-async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
-    let work = api.kept::<Work>();
-    let _guard = work.turn.lock().await;
+async fn choose_markets(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
+    let work = api.state::<RenewalState>();
+    let _guard = work.lock.lock().await;
 
-    let former = Plan::load(api).await?;
-    let mut plan = Plan {
+    let former = BackupPlan::load(api).await?;
+    let mut plan = BackupPlan {
         chosen: chosen.clone(),
         ..former.clone()
     };
-    let targets = targets(api, &plan).await?;
+    let targets = load_targets(api, &plan).await?;
     plan.take_over(&targets, api.now());
 
     for market in &chosen {
@@ -199,40 +199,40 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
     // home forgets.
     plan.save(api).await?;
     let was_renewed = api.change_row(|row: &mut IsRenewed| row.0 = true).await?;
-    work.forget_findings();
+    work.clear_remote_states();
 
     let first = &chosen[0];
     let outcome = upload_first_backup(api, &mut plan, first).await;
     if let Err(failure) = &outcome {
         let mut restored = former;
         // Without an answer, the backup may have arrived all the same.
-        if *failure == MarketError::Unreachable.at(first) {
+        if *failure == MarketError::Unreachable.to_failure(first) {
             let is_new = restored.find(first).is_none();
-            let replica = restored.replica(first);
-            replica.version = plan.replica(first).version;
+            let replica = restored.replica_or_insert(first);
+            replica.version = plan.replica_or_insert(first).version;
             replica.is_tentative |= is_new;
         }
 
         restored.save(api).await?;
         api.change_row(move |row: &mut IsRenewed| *row = was_renewed)
             .await?;
-        work.forget_findings();
+        work.clear_remote_states();
     } else {
         // The task tries again what fails here.
-        let _ = tend(api).await;
+        let _ = renew_all(api).await;
     }
-    api.event_buffer().changes.wake_own();
+    api.event_buffer().changes.wake_own_data();
     outcome
 }
 
 /// Checks that a market stores backups, and raises our version above the one that it has.
-async fn begin_era(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
-    let slot = Place::at(api, market).await?;
+async fn begin_era(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Reply<()> {
+    let slot = BackupSlot::open(api, market).await?;
     let about = slot
         .client
-        .about()
+        .fetch_info()
         .await
-        .map_err(|error| error.at(market))?;
+        .map_err(|error| error.to_failure(market))?;
     if !about.limits.contains_key(BACKUP_LIMIT) {
         return Err(NodeRefusal::MarketKeepsNoBackups {
             market: market.to_string(),
@@ -240,8 +240,8 @@ async fn begin_era(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> 
         .into());
     }
 
-    let remote_version = slot.version().await?;
-    let replica = plan.replica(market);
+    let remote_version = slot.fetch_version().await?;
+    let replica = plan.replica_or_insert(market);
     replica.version = replica.version.max(remote_version.next_era());
     replica.stored = None;
     replica.too_large = None;
@@ -250,16 +250,16 @@ async fn begin_era(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> 
 
 /// Like a renewal, but it is also an error if the market has a newer backup, or the home is too
 /// large.
-async fn upload_first_backup(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
+async fn upload_first_backup(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Reply<()> {
     let outcome = renewal::renew(api, plan, market).await;
 
-    if api.kept::<Work>().finding(market) == Some(Finding::Newer) {
+    if api.state::<RenewalState>().remote_state(market) == Some(RemoteState::Newer) {
         return Err(NodeRefusal::MarketRefused {
             market: market.to_string(),
         }
         .into());
     }
-    if plan.replica(market).too_large.is_some() {
+    if plan.replica_or_insert(market).too_large.is_some() {
         return Err(NodeRefusal::MarketBackupTooLarge {
             market: market.to_string(),
             mib: BACKUP_MAX_BYTES as u64 >> 20,
@@ -271,21 +271,21 @@ async fn upload_first_backup(api: &Api, plan: &mut Plan, market: &MarketUrl) -> 
 
 /// Handles `POST /v1/backups/market/stop`.
 async fn stop_market_backup(api: Api, _: StopMarketBackup) -> Reply<MarketBackupJson> {
-    api.to_its_end(|api| async move { stop(&api).await })
+    api.run_to_completion(|api| async move { stop(&api).await })
         .await?;
     market_backup(api, ShowMarketBackup::new()).await
 }
 
 /// Stops renewing the backups, and deletes them at the markets that answer.
 async fn stop(api: &Api) -> Reply<()> {
-    let work = api.kept::<Work>();
-    let _guard = work.turn.lock().await;
+    let work = api.state::<RenewalState>();
+    let _guard = work.lock.lock().await;
 
-    let mut plan = Plan::load(api).await?;
-    if !api.row::<IsRenewed>().await?.0 {
+    let mut plan = BackupPlan::load(api).await?;
+    if !api.load_row::<IsRenewed>().await?.0 {
         // A restored home removes the backup of the home that it replaces, which may have renewed
         // it since.
-        let targets = targets(api, &plan).await?;
+        let targets = load_targets(api, &plan).await?;
         plan.take_over(&targets, api.now());
     }
     if !plan.chosen.is_empty() {
@@ -294,27 +294,27 @@ async fn stop(api: &Api) -> Reply<()> {
     }
 
     // The answer names a market that has not confirmed, and the task tries it again.
-    let _ = tend(api).await;
-    api.event_buffer().changes.wake_own();
+    let _ = renew_all(api).await;
+    api.event_buffer().changes.wake_own_data();
     Ok(())
 }
 
 /// Has the markets asked again whether they still have the backup. A phone calls it whenever its
 /// app is opened.
 pub fn check_again(api: &Api) {
-    api.kept::<Work>().forget_findings();
-    api.event_buffer().changes.wake_own();
+    api.state::<RenewalState>().clear_remote_states();
+    api.event_buffer().changes.wake_own_data();
 }
 
 /// Checks the backups at the start, and renews them after each change, until the node stops.
-pub async fn keep_renewing(api: Api) {
-    let mut changes = api.event_buffer().changes.own();
-    let work = api.kept::<Work>();
+pub async fn renew_forever(api: Api) {
+    let mut changes = api.event_buffer().changes.subscribe_own_data();
+    let work = api.state::<RenewalState>();
     let mut backoff = PAUSE_MIN;
     let renewing = async {
         while !api.is_company() {
-            let guard = work.turn.lock().await;
-            let outcome = tend(&api).await;
+            let guard = work.lock.lock().await;
+            let outcome = renew_all(&api).await;
             drop(guard);
 
             let mut wait = if outcome.is_ok() {
@@ -324,13 +324,13 @@ pub async fn keep_renewing(api: Api) {
                 backoff = (2 * backoff).min(PAUSE_MAX);
                 backoff
             };
-            let paced_for = work.paced_for(api.now());
+            let paced_for = work.throttled_for(api.now());
             if !paced_for.is_zero() {
                 wait = wait.min(paced_for);
             }
 
             api.system().timeout(wait, changes.changed()).await;
-            api.system().sleep(SETTLES_IN).await;
+            api.system().sleep(DEBOUNCE).await;
             changes.mark_unchanged();
         }
     };
@@ -338,16 +338,16 @@ pub async fn keep_renewing(api: Api) {
 }
 
 /// Renews or deletes what is due at every market. One that fails does not hold up the others. The
-/// caller holds [`Work::turn`].
-async fn tend(api: &Api) -> Reply<()> {
+/// caller holds [`RenewalState::lock`].
+async fn renew_all(api: &Api) -> Reply<()> {
     // A locked node can't read its row, and is woken when it is unlocked.
-    let Ok(mut plan) = Plan::load(api).await else {
+    let Ok(mut plan) = BackupPlan::load(api).await else {
         return Ok(());
     };
 
-    let targets = targets(api, &plan).await?;
+    let targets = load_targets(api, &plan).await?;
     let mut outcome = Ok(());
-    if !targets.is_empty() && api.row::<IsRenewed>().await?.0 {
+    if !targets.is_empty() && api.load_row::<IsRenewed>().await?.0 {
         for market in &targets {
             outcome = renewal::renew(api, &mut plan, market).await.and(outcome);
         }
@@ -359,8 +359,8 @@ async fn tend(api: &Api) -> Reply<()> {
 }
 
 /// The markets that should have a backup now.
-async fn targets(api: &Api, plan: &Plan) -> Reply<Vec<MarketUrl>> {
-    let markets = api.output(Markets::List).await?;
+async fn load_targets(api: &Api, plan: &BackupPlan) -> Reply<Vec<MarketUrl>> {
+    let markets = api.output(ManageMarkets::List).await?;
     let own_markets = markets.into_iter().map(|market| market.url).collect_vec();
     Ok(plan.targets(&own_markets))
 }

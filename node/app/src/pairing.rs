@@ -1,7 +1,7 @@
 //! Invitations, and the pairing of two nodes.
 
 pub mod links;
-mod retries;
+mod market_consent;
+mod retry_list;
 pub mod retrying;
 pub mod routes;
-mod through_markets;

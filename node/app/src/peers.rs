@@ -5,7 +5,7 @@ use allod_api::{
     ProblemJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time,
     UntoldPeerJson, to_texts,
 };
-use allod_core::{domain_file::key_text, failure::NodeRefusal, market::client::MarketError};
+use allod_core::{domain_file::format_key, failure::NodeRefusal, market::client::MarketError};
 use allod_protocol::{
     model::{
         address::any_is_open_to_all, id::RelationshipId, limits::MARKETS_MAX, market::MarketUrl,
@@ -13,16 +13,16 @@ use allod_protocol::{
     },
     operations::{
         customer_list::Label,
-        view::{self, AllUntold},
+        view::{self, ListUndeliveredEnds},
     },
-    peer::{domain::Standing, reach},
+    peer::{domain::Standing, routes},
     step::command::{self, Direction, GrantView, NodeKind, PeerState, PeerView, Via},
 };
 use futures::future::join_all;
 
 use crate::{
     customer_numbers::renumber,
-    markets::ours,
+    markets::own_markets,
     server::{Api, Reply, Routes},
 };
 
@@ -73,7 +73,7 @@ pub fn needs_market(peer: &PeerView, is_local: bool) -> bool {
     // A company is meant to be online, so an address or a market at which it does not answer is no
     // route to it.
     let is_failing = peer.last_problem.is_some();
-    if is_failing && has_other_markets && peer.kind == Some(NodeKind::Vendor) {
+    if is_failing && has_other_markets && peer.kind == Some(NodeKind::Company) {
         return true;
     }
 
@@ -83,7 +83,7 @@ pub fn needs_market(peer: &PeerView, is_local: bool) -> bool {
 
 /// What this node can call.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Dials {
+pub enum DialAbility {
     Addresses,
     /// A phone can't call an address.
     OnlyMarkets,
@@ -92,24 +92,27 @@ pub enum Dials {
 /// Whether a person is offered the other markets of a company. She is asked while the old way still
 /// works, since a phone may be closed when it ends.
 #[must_use]
-pub fn offers_markets(peer: &PeerView, dials: Dials) -> bool {
+pub fn offers_markets(peer: &PeerView, dials: DialAbility) -> bool {
     let is_needed = match peer.state {
         PeerState::Pending => false,
-        PeerState::Closed => peer.queued > 0 || peer.untold.is_some(),
+        PeerState::Closed => peer.queued > 0 || peer.undelivered_revocations.is_some(),
         _ => true,
     };
     let is_direct = match peer.via {
         Some(via) => via == Via::Direct,
-        None => dials == Dials::Addresses && peer.last_problem.is_none(),
+        None => dials == DialAbility::Addresses && peer.last_problem.is_none(),
     };
-    is_needed && !is_direct && peer.kind == Some(NodeKind::Vendor) && !peer.other_markets.is_empty()
+    is_needed
+        && !is_direct
+        && peer.kind == Some(NodeKind::Company)
+        && !peer.other_markets.is_empty()
 }
 
 /// The domain that a peer names, and how its check went.
 pub fn domain_json(standing: Standing) -> DomainJson {
     DomainJson {
         name: standing.domain,
-        key: key_text(&standing.key),
+        key: format_key(&standing.key),
         state: standing.state.into(),
         checked: standing.checked.map(Time),
     }
@@ -117,15 +120,15 @@ pub fn domain_json(standing: Standing) -> DomainJson {
 
 /// A peer, with the fields that `From` leaves empty.
 pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
-    let only_here = api.host.hooks.only_here;
+    let only_here = api.host.hooks.are_addresses_local;
     let is_local = only_here.is_some_and(|only_here| only_here(&peer.addresses));
     let needs_market = needs_market(&peer, is_local);
 
     // Only a node that calls addresses has that hook.
     let dials = if only_here.is_some() {
-        Dials::Addresses
+        DialAbility::Addresses
     } else {
-        Dials::OnlyMarkets
+        DialAbility::OnlyMarkets
     };
     let offered_markets = if needs_market || offers_markets(&peer, dials) {
         to_texts(peer.other_markets.iter().take(MARKETS_MAX))
@@ -161,7 +164,7 @@ async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
         peers.extend(page.into_iter().map(|peer| peer_json(&api, peer)));
         if after.is_none() {
             peers.sort_by(|left, right| left.peer.cmp(&right.peer));
-            return Ok(Items::all(peers));
+            return Ok(Items::single_page(peers));
         }
     }
 }
@@ -182,11 +185,13 @@ async fn load_page_of_peers(
 async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
     let peers = match api.host.kind {
         #[cfg(not(target_arch = "wasm32"))]
-        allod_core::kind::KindWord::Vendor => crate::listings::all(&api, view::stepwise::Untold)
-            .await?
-            .into_iter()
-            .collect(),
-        _ => api.output(AllUntold).await?,
+        allod_core::kind::ConfiguredKind::Company => {
+            crate::listings::collect_all(&api, view::stepwise::UndeliveredEnds)
+                .await?
+                .into_iter()
+                .collect()
+        }
+        _ => api.output(ListUndeliveredEnds).await?,
     };
     Ok(peers
         .into_iter()
@@ -199,10 +204,10 @@ async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
 
 /// Handles `GET /v1/changes`.
 async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
-    let (revision, changed) = api.event_buffer().changes.after(request.after);
+    let (revision, changed) = api.event_buffer().changes.changed_since(request.after);
     Ok(ChangesJson {
         revision,
-        asks: api.event_buffer().changes.asks(),
+        asks: api.event_buffer().changes.asks_revision(),
         peers: changed.map(to_texts),
     })
 }
@@ -250,8 +255,8 @@ async fn follow_markets(
         .into());
     }
 
-    let markets = allowed_markets(&api, markets).await?;
-    api.output(reach::FollowMarkets {
+    let markets = filter_allowed_markets(&api, markets).await?;
+    api.output(routes::FollowMarkets {
         peer: name.clone(),
         markets,
     })
@@ -270,16 +275,16 @@ async fn follow_markets(
 ///
 /// # Errors
 /// [`NodeRefusal::MarketNotAllowed`] if it may contact none of them.
-async fn allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<MarketUrl>> {
+async fn filter_allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<MarketUrl>> {
     markets.truncate(MARKETS_MAX);
     let mut clients = Vec::new();
     for market in &markets {
-        clients.push(ours::client(api, market).await?);
+        clients.push(own_markets::client(api, market).await?);
     }
 
     let calls: Vec<_> = clients
         .iter()
-        .map(|client| client.about_within(ours::WAIT_MAX))
+        .map(|client| client.fetch_info_within(own_markets::WAIT_MAX))
         .collect();
     let mut allowed = Vec::new();
     for (market, answer) in markets.iter().zip(join_all(calls).await) {
@@ -289,7 +294,7 @@ async fn allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<Ma
     }
 
     match markets.first() {
-        Some(first) if allowed.is_empty() => Err(MarketError::NotAllowed.at(first)),
+        Some(first) if allowed.is_empty() => Err(MarketError::NotAllowed.to_failure(first)),
         _ => Ok(allowed),
     }
 }
@@ -298,7 +303,7 @@ async fn allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<Ma
 async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && request.peer.is_none() {
-        return Ok(Items::all(sync_customers(&api).await?));
+        return Ok(Items::single_page(sync_customers(&api).await?));
     }
 
     let peers = api.output(command::Sync { peer: request.peer }).await?;
@@ -332,8 +337,8 @@ async fn sync_customers(api: &Api) -> Reply<Vec<PeerJson>> {
 }
 
 /// Everything that the person lends or has lent, to one peer or to all.
-pub async fn loans(api: &Api, peer: Option<String>) -> Reply<Vec<GrantView>> {
-    api.list_all(|page| view::Grants {
+pub async fn load_given_grants(api: &Api, peer: Option<String>) -> Reply<Vec<GrantView>> {
+    api.list_all(|page| view::ListGrants {
         direction: Some(Direction::Given),
         peer: peer.clone(),
         page,
@@ -342,7 +347,7 @@ pub async fn loans(api: &Api, peer: Option<String>) -> Reply<Vec<GrantView>> {
 }
 
 /// The name by which the engine knows the peer that the user named.
-pub(crate) async fn petname(api: &Api, name: String) -> Reply<String> {
+pub(crate) async fn resolve_petname(api: &Api, name: String) -> Reply<String> {
     match api.host.hooks.petname {
         Some(hook) => hook(api, &name).await,
         None => Ok(name),

@@ -1,5 +1,5 @@
 //! Ending a relationship, and resuming one after a restore. Both act on a peer and on all its
 //! grants.
 
-mod dealings;
+mod overview;
 pub(crate) mod routes;

@@ -7,17 +7,17 @@ use allod_api::{
 use allod_protocol::{
     exchanges::{
         rules,
-        rules::{Rule, RuleOutcome, View},
+        rules::{Rule, RuleOutcome, RuleView},
     },
     model::{path::Selector, refusal::Refusal},
     step::command,
 };
 
 use crate::{
-    peers::petname,
+    peers::resolve_petname,
     server::{
         Api, Reply, Routes,
-        input::{path, read_purpose},
+        input::{parse_path, parse_purpose},
     },
 };
 
@@ -35,13 +35,13 @@ pub fn routes() -> Routes {
     )
 }
 
-fn texts(selectors: &[Selector]) -> Vec<String> {
+fn selector_texts(selectors: &[Selector]) -> Vec<String> {
     selectors.iter().map(Selector::text).collect()
 }
 
 /// A rule, with how often and when it has answered. `outcomes` are those of all rules, newest
 /// first.
-fn shown(view: View, outcomes: &[RuleOutcome]) -> RuleJson {
+fn rule_json(view: RuleView, outcomes: &[RuleOutcome]) -> RuleJson {
     let outcomes: Vec<&RuleOutcome> = outcomes
         .iter()
         .filter(|outcome| outcome.rule == view.id)
@@ -62,8 +62,8 @@ fn shown(view: View, outcomes: &[RuleOutcome]) -> RuleJson {
         relationship: view.rule.peer,
         who: view.name,
         purposes: view.rule.purposes,
-        what: view.rule.things,
-        selectors: texts(&view.lends),
+        what: view.rule.subjects,
+        selectors: selector_texts(&view.lends),
         answered: outcomes.len() as u64,
         last: outcomes.first().map(|outcome| Time(outcome.at)),
         last_peer: outcomes.first().map(|outcome| outcome.peer.clone()),
@@ -76,10 +76,10 @@ async fn add_rule(api: Api, request: AddRule) -> Reply<RuleJson> {
     let purposes = request
         .purposes
         .iter()
-        .map(|word| read_purpose(word).map(|purpose| purpose.to_string()));
+        .map(|word| parse_purpose(word).map(|purpose| purpose.to_string()));
     let purposes = purposes.collect::<Reply<_>>()?;
     let peer = match request.who {
-        Some(name) => Some(petname(&api, name).await?),
+        Some(name) => Some(resolve_petname(&api, name).await?),
         None => None,
     };
 
@@ -87,23 +87,23 @@ async fn add_rule(api: Api, request: AddRule) -> Reply<RuleJson> {
         lends: request.action == RuleAction::Lend,
         peer,
         purposes,
-        things: request.what,
+        subjects: request.what,
     };
-    Ok(shown(api.output(rules::Add(rule)).await?, &[]))
+    Ok(rule_json(api.output(rules::AddRule(rule)).await?, &[]))
 }
 
 /// Handles `GET /v1/rules`.
 async fn list_rules(api: Api, _: ListRules) -> Reply<Items<RuleJson>> {
-    let (views, outcomes) = api.output(rules::List).await?;
+    let (views, outcomes) = api.output(rules::ListRules).await?;
     Ok(views
         .into_iter()
-        .map(|view| shown(view, &outcomes))
+        .map(|view| rule_json(view, &outcomes))
         .collect())
 }
 
 /// Handles `POST /v1/rules/{id}/remove`.
 async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson> {
-    let (views, _) = api.output(rules::List).await?;
+    let (views, _) = api.output(rules::ListRules).await?;
     if views.iter().all(|view| view.id != id) {
         return Err(Refusal::NoSuchCase {
             id,
@@ -112,35 +112,35 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
         .into());
     }
 
-    let record = path(&format!("rule/{id}"))?;
+    let record = parse_path(&format!("rule/{id}"))?;
     api.run(command::Remove { path: record }).await?;
     Ok(DoneJson::done())
 }
 
 /// Handles `GET /v1/rules/candidates`.
 async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCandidateJson>> {
-    let companies = api.output(rules::Lendable).await?.into_iter();
+    let companies = api.output(rules::ListLendable).await?.into_iter();
     Ok(companies
         .map(|(who, lends)| RuleCandidateJson {
             who,
-            selectors: texts(&lends),
+            selectors: selector_texts(&lends),
         })
         .collect())
 }
 
 /// Handles `GET /v1/rules/loans`.
 async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
-    let (_, outcomes) = api.output(rules::List).await?;
+    let (_, outcomes) = api.output(rules::ListRules).await?;
     let now = api.now();
 
     let mut grants = Vec::new();
     for outcome in outcomes {
-        let Some(grant) = outcome.unseen else {
+        let Some(grant) = outcome.unreviewed else {
             continue;
         };
         grants.push(RuleLoanJson {
-            grant: grant.shown.long(),
-            selectors: texts(&grant.view(&outcome.peer, now, None).selectors),
+            grant: grant.shown_id.long(),
+            selectors: selector_texts(&grant.view(&outcome.peer, now, None).selectors),
             peer: outcome.peer,
             purpose: grant.purpose.to_string(),
             at: Time(outcome.at),
@@ -148,11 +148,11 @@ async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
             active: grant.is_active(now),
         });
     }
-    Ok(Items::all(grants))
+    Ok(Items::single_page(grants))
 }
 
 /// Handles `POST /v1/grants/{id}/keep`.
 async fn keep_rule_loan(api: Api, KeepRuleLoan { id }: KeepRuleLoan) -> Reply<DoneJson> {
-    api.run(rules::Seen(id)).await?;
+    api.run(rules::MarkReviewed(id)).await?;
     Ok(DoneJson::done())
 }

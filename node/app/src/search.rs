@@ -10,8 +10,8 @@ use crate::{
     index::{FOUND_MAX, with_index},
     server::{
         Api, Reply, Routes,
-        input::{read_kind, read_purpose},
-        read_time,
+        input::{parse_kind, parse_purpose},
+        parse_timestamp,
     },
 };
 
@@ -22,11 +22,11 @@ pub fn routes() -> Routes {
 fn found_json(hit: SearchHit) -> FoundJson {
     FoundJson {
         path: hit.path,
-        record: hit.record,
-        beside: hit.beside,
+        record: hit.record_name,
+        beside: hit.context,
         value: hit.value,
         r#type: Word::parse(&hit.value_type),
-        at: Time(read_time(&hit.at).unwrap_or_default()),
+        at: Time(parse_timestamp(&hit.at).unwrap_or_default()),
         source: hit.source,
         peer: None,
     }
@@ -35,8 +35,8 @@ fn found_json(hit: SearchHit) -> FoundJson {
 /// Handles `GET /v1/search`.
 async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
     let text = request.q;
-    let kind = request.kind.as_deref().map(read_kind).transpose()?;
-    let purpose = request.purpose.as_deref().map(read_purpose).transpose()?;
+    let kind = request.kind.as_deref().map(parse_kind).transpose()?;
+    let purpose = request.purpose.as_deref().map(parse_purpose).transpose()?;
     let limit = request.limit.unwrap_or(50).min(FOUND_MAX);
     let skip = request.after.unwrap_or(0);
     let end = skip.saturating_add(limit);
@@ -49,7 +49,7 @@ async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
             purpose,
             after: None,
         };
-        let (found, has_more) = search.read(&api, skip, limit).await?;
+        let (found, has_more) = search.run(&api, skip, limit).await?;
         (convert_all(found), has_more)
     } else {
         let kind = kind.map(|kind| kind.to_string());

@@ -8,14 +8,14 @@
 pub(crate) mod routes;
 
 pub mod body;
-pub mod document;
+mod constraints;
 pub(crate) mod errors;
 mod hooks;
 pub mod input;
 mod keyword;
 mod logins;
+pub mod openapi;
 pub mod rows;
-mod rules;
 
 use std::{
     path::{Path, PathBuf},
@@ -24,13 +24,13 @@ use std::{
 
 use allod_api::LOGIN_HEADER;
 use allod_core::{
-    backup::About,
+    backup::BackupMetadata,
     event_buffer::EventBuffer,
     failure::Failure,
-    kind::KindWord,
+    kind::ConfiguredKind,
     limits::PAGE_MAX,
-    market::clients::Clients,
-    system::{System, locked, typed, until_reached},
+    market::client_pool::ClientPool,
+    system::{System, downcast_answer, locked, run_until_flag},
 };
 use allod_protocol::{
     model::{
@@ -51,11 +51,11 @@ use axum::{
 use tokio::sync::watch::Receiver;
 
 pub use self::{
-    errors::{ApiError, internal, read_optional_time, read_time},
+    constraints::{ID as ID_PATTERN, NAME as NAME_PATTERN},
+    errors::{ApiError, internal_failure, parse_optional_timestamp, parse_timestamp},
     hooks::Hooks,
-    input::{Parameters, bad_parameter, page},
-    routes::{Answers, Reply, Routes, forward},
-    rules::{ID as ID_PATTERN, NAME as NAME_PATTERN},
+    input::{Parameters, bad_parameter, parse_page},
+    routes::{IntoAnswer, Reply, Routes, forward},
 };
 
 /// Marks a request from another node of the company. It is answered for this shard alone, and never
@@ -65,23 +65,23 @@ pub struct FromShard;
 
 /// Marks a request that carried the right passphrase.
 #[derive(Clone, Copy)]
-pub struct Proved;
+pub struct PassphraseVerified;
 
 /// What a computer or a phone provides to the handlers.
 pub struct Host {
     pub system: Arc<dyn System>,
     pub platform: Platform,
-    pub kind: KindWord,
+    pub kind: ConfiguredKind,
     /// The name of the node's owner.
     pub name: String,
     /// What a backup says about this node. Its time and counts are not filled in.
-    pub about: About,
+    pub about: BackupMetadata,
     /// The home directory. Only features of computers use it.
     pub home: PathBuf,
     /// The number of this node's shard, if the store is in PostgreSQL.
     pub shard: Option<u8>,
     pub event_buffer: Arc<EventBuffer>,
-    pub markets: Clients,
+    pub markets: ClientPool,
     /// Becomes true when the node stops.
     pub stopping: Receiver<bool>,
     pub hooks: Hooks,
@@ -94,7 +94,7 @@ pub struct Host {
 pub struct Api {
     pub(crate) host: Arc<Host>,
     /// The in-memory state of each feature, by its type.
-    kept: Arc<Mutex<Extensions>>,
+    feature_states: Arc<Mutex<Extensions>>,
     /// The employee or the key whose request it serves.
     actor: Option<Actor>,
     /// What each of its changes also writes. It is weak, since work that the request starts may
@@ -106,7 +106,7 @@ impl Api {
     pub fn new(host: Host) -> Self {
         Self {
             host: Arc::new(host),
-            kept: Arc::default(),
+            feature_states: Arc::default(),
             actor: None,
             rider: None,
         }
@@ -114,17 +114,17 @@ impl Api {
 
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        let command = self.attributed(command.erase());
-        typed(self.system().run_erased(command).await?)
+        let command = self.attribute(command.into_any());
+        downcast_answer(self.system().run_erased(command).await?)
     }
 
     /// Adds who gives the command, and what its changes also write.
-    fn attributed(&self, mut command: AnyCommand) -> AnyCommand {
+    fn attribute(&self, mut command: AnyCommand) -> AnyCommand {
         if let Some(actor) = &self.actor {
-            command = command.by(actor.clone());
+            command = command.with_actor(actor.clone());
         }
         if let Some(rider) = self.rider.as_ref().and_then(Weak::upgrade) {
-            command = command.riding(rider);
+            command = command.with_rider(rider);
         }
         command
     }
@@ -175,16 +175,16 @@ impl Api {
 
     /// Runs background work until it ends or the node stops.
     pub async fn until_stopped(&self, work: impl Future<Output = ()>) {
-        until_reached(self.stopping(), work).await;
+        run_until_flag(self.stopping(), work).await;
     }
 
     /// Runs the work to completion even if its caller disconnects.
-    pub async fn to_its_end<T, F>(&self, work: impl FnOnce(Self) -> F) -> Result<T, Failure>
+    pub async fn run_to_completion<T, F>(&self, work: impl FnOnce(Self) -> F) -> Result<T, Failure>
     where
         T: Send + 'static,
         F: Future<Output = Result<T, Failure>> + Send + 'static,
     {
-        self.system().to_its_end(work(self.clone())).await
+        self.system().run_to_completion(work(self.clone())).await
     }
 
     /// The engine, the clock and the threads of this platform.
@@ -198,7 +198,7 @@ impl Api {
     }
 
     pub fn is_company(&self) -> bool {
-        self.host.kind == KindWord::Vendor
+        self.host.kind == ConfiguredKind::Company
     }
 
     pub fn platform(&self) -> Platform {
@@ -211,7 +211,7 @@ impl Api {
     }
 
     /// The cached clients of markets.
-    pub fn markets(&self) -> &Clients {
+    pub fn markets(&self) -> &ClientPool {
         &self.host.markets
     }
 
@@ -231,8 +231,8 @@ impl Api {
 
     /// Returns a feature's in-memory state, which is looked up by its type and lasts between
     /// requests.
-    pub fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
-        Arc::clone(locked(&self.kept).get_or_insert_default::<Arc<T>>())
+    pub fn state<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
+        Arc::clone(locked(&self.feature_states).get_or_insert_default::<Arc<T>>())
     }
 }
 
@@ -246,7 +246,7 @@ impl FromRequestParts<Self> for Api {
         if actor.is_none()
             && let Some(header) = parts.headers.get(LOGIN_HEADER)
         {
-            let login = header.to_str().ok().and_then(LoginId::whole);
+            let login = header.to_str().ok().and_then(LoginId::parse);
             actor = Some(Actor::login(login.ok_or(Refusal::LoginRefused {})?));
         }
 
@@ -259,6 +259,6 @@ impl FromRequestParts<Self> for Api {
 }
 
 /// The beginning of a request's path, which is short enough for an error message.
-pub fn shown(uri: &Uri) -> String {
+pub fn path_excerpt(uri: &Uri) -> String {
     uri.path().chars().take(128).collect()
 }

@@ -4,7 +4,9 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use allod_api::{AuditJson, Call, Items, ProposalJson, RequestJson, Url};
-use allod_client::{Client, ClientError, IMPORT_DEADLINE, Pending, Typed, shards::Missing};
+use allod_client::{
+    Client, ClientError, IMPORT_DEADLINE, JsonRequest, PendingAnswer, shards::MissingShards,
+};
 use allod_core::failure::Failure;
 use allod_protocol::step::command::Page;
 use axum::{
@@ -15,7 +17,7 @@ use futures::future::join_all;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::server::{Api, ApiError, Parameters, input::Whole};
+use crate::server::{Api, ApiError, Parameters, input::BufferedBody};
 
 /// A client for each of the other shards, with its number.
 pub type ShardClients = Vec<(u8, Client)>;
@@ -23,7 +25,7 @@ pub type ShardClients = Vec<(u8, Client)>;
 /// Marks a request that may be answered for the whole company.
 #[derive(Clone)]
 pub struct CompanyWide {
-    pub missing: Missing,
+    pub missing: MissingShards,
     pub clients: fn(&Api) -> Result<ShardClients, Failure>,
 }
 
@@ -32,30 +34,30 @@ pub struct CompanyWide {
 ///
 /// Each shard that gives no answer is noted, and the response names it.
 #[derive(Default)]
-pub struct Others {
-    own: u8,
+pub struct OtherShards {
+    own_shard: u8,
     clients: ShardClients,
-    missing: Missing,
+    missing: MissingShards,
     method: Method,
     path: String,
     parameters: Vec<(String, String)>,
     body: Option<Value>,
 }
 
-impl FromRequestParts<Api> for Others {
+impl FromRequestParts<Api> for OtherShards {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, api: &Api) -> Result<Self, ApiError> {
         let own = api.host.shard.unwrap_or(0);
         let Some(CompanyWide { missing, clients }) = parts.extensions.remove() else {
             return Ok(Self {
-                own,
+                own_shard: own,
                 ..Self::default()
             });
         };
 
         Ok(Self {
-            own,
+            own_shard: own,
             clients: clients(api)?,
             missing,
             method: parts.method.clone(),
@@ -63,21 +65,21 @@ impl FromRequestParts<Api> for Others {
             parameters: Parameters::from_request_parts(parts, api).await?.0,
             body: parts
                 .extensions
-                .get::<Whole>()
+                .get::<BufferedBody>()
                 .and_then(|whole| serde_json::from_slice(whole.as_ref()).ok()),
         })
     }
 }
 
-impl Others {
+impl OtherShards {
     /// Leaves out the shards that need not be asked.
     pub fn retain(&mut self, is_asked: impl Fn(u8) -> bool) {
         self.clients.retain(|(shard, _)| is_asked(*shard));
     }
 
     /// The number of this node's shard.
-    pub const fn own(&self) -> u8 {
-        self.own
+    pub const fn own_shard(&self) -> u8 {
+        self.own_shard
     }
 
     /// Whether there is no other shard to ask.
@@ -91,19 +93,22 @@ impl Others {
     }
 
     /// Passes the request on to each shard as it came, and returns the answers.
-    pub async fn repeat<T: DeserializeOwned>(&self) -> Vec<(u8, T)> {
+    pub async fn forward_request<T: DeserializeOwned>(&self) -> Vec<(u8, T)> {
         let method = self.method.as_str();
         let body = if self.method != Method::GET {
             self.body.as_ref()
         } else {
             None
         };
-        self.gather(|_| Some((method, self.url(), body.cloned())))
+        self.gather(|_| Some((method, self.url_without_paging(), body.cloned())))
             .await
     }
 
     /// Sends a request to each shard for which there is one, and returns the answers.
-    pub async fn get<R: Typed>(&self, request: impl Fn(u8) -> Option<R>) -> Vec<(u8, R::Answer)> {
+    pub async fn call_each<R: JsonRequest>(
+        &self,
+        request: impl Fn(u8) -> Option<R>,
+    ) -> Vec<(u8, R::Answer)> {
         self.gather(|shard| {
             let Call {
                 method, url, body, ..
@@ -114,7 +119,11 @@ impl Others {
     }
 
     /// Sends a request to one shard, whose answer the caller can't do without.
-    pub async fn call<R: Typed>(&self, shard: u8, request: R) -> Result<R::Answer, ClientError> {
+    pub async fn call<R: JsonRequest>(
+        &self,
+        shard: u8,
+        request: R,
+    ) -> Result<R::Answer, ClientError> {
         let (_, client) = self
             .clients
             .iter()
@@ -130,12 +139,15 @@ impl Others {
         }
         Page {
             limit: page.limit,
-            after: Positions::read(page.after.as_deref()).0.remove(&self.own),
+            after: MergedCursor::parse(page.after.as_deref())
+                .0
+                .remove(&self.own_shard),
         }
     }
 
-    /// Merges a listing whose cursor is the id of its last item. `own` lists [`Others::own_page`].
-    pub async fn merge<T: Listed, K: Ord>(
+    /// Merges a listing whose cursor is the id of its last item. `own` lists
+    /// [`OtherShards::own_page`].
+    pub async fn merge_pages<T: MergeableItem, K: Ord>(
         &self,
         page: &Page,
         own: Items<T>,
@@ -145,9 +157,9 @@ impl Others {
             return own;
         }
 
-        let mut positions = Positions::read(page.after.as_deref());
+        let mut positions = MergedCursor::parse(page.after.as_deref());
         let mut pages = self.fetch_pages(&positions, page.limit).await;
-        pages.push((self.own, own));
+        pages.push((self.own_shard, own));
         let has_later_pages = pages.iter().any(|(_, page)| page.next.is_some());
 
         let mut queues: Vec<(u8, VecDeque<T>)> = pages
@@ -170,20 +182,22 @@ impl Others {
         let has_more = has_later_pages || queues.iter().any(|(_, queue)| !queue.is_empty());
         Items {
             items,
-            next: has_more.then(|| positions.written()),
+            next: has_more.then(|| positions.encode()),
         }
     }
 
     /// Fetches the page of each other shard that follows its position.
-    async fn fetch_pages<T: Listed>(
+    async fn fetch_pages<T: MergeableItem>(
         &self,
-        positions: &Positions,
+        positions: &MergedCursor,
         limit: usize,
     ) -> Vec<(u8, Items<T>)> {
-        let url = self.url().with("limit", &limit.to_string());
+        let url = self
+            .url_without_paging()
+            .with_param("limit", &limit.to_string());
         let request_for = |shard| {
             let after = positions.0.get(&shard).map(String::as_str);
-            Some(("GET", url.clone().with_some("after", after), None))
+            Some(("GET", url.clone().with_optional_param("after", after), None))
         };
 
         let mut pages = self.gather::<Items<T>>(request_for).await;
@@ -196,11 +210,11 @@ impl Others {
     }
 
     /// The request's path and parameters, except those of paging.
-    fn url(&self) -> Url {
+    fn url_without_paging(&self) -> Url {
         let mut url = Url::new(&self.path);
         for (name, value) in &self.parameters {
             if name != "limit" && name != "after" {
-                url = url.with(name, value);
+                url = url.with_param(name, value);
             }
         }
         url
@@ -213,7 +227,7 @@ impl Others {
         request: impl Fn(u8) -> Option<(&'m str, Url, Option<Value>)>,
     ) -> Vec<(u8, T)> {
         let mut shards = Vec::new();
-        let mut calls = Vec::<Pending<'_, Value>>::new();
+        let mut calls = Vec::<PendingAnswer<'_, Value>>::new();
         for (shard, client) in &self.clients {
             let Some((method, url, body)) = request(*shard) else {
                 continue;
@@ -221,13 +235,13 @@ impl Others {
             let body = body.map_or(allod_client::Body::None, allod_client::Body::Json);
             shards.push(*shard);
             // A call ends by itself when its shard goes down, so a long one may take its time.
-            calls.push(client.exchange(method, url, body, IMPORT_DEADLINE));
+            calls.push(client.call_raw(method, url, body, IMPORT_DEADLINE));
         }
 
         let outcomes = join_all(calls).await;
         let mut answers = Vec::new();
         for (shard, outcome) in shards.into_iter().zip(outcomes) {
-            match outcome.and_then(allod_client::read) {
+            match outcome.and_then(allod_client::parse_answer) {
                 Ok(answer) => answers.push((shard, answer)),
                 Err(_) => self.missing.add(shard),
             }
@@ -236,8 +250,8 @@ impl Others {
     }
 }
 
-/// An item of a listing that [`Others::merge`] can merge.
-pub trait Listed: DeserializeOwned {
+/// An item of a listing that [`OtherShards::merge_pages`] can merge.
+pub trait MergeableItem: DeserializeOwned {
     /// Its whole id.
     fn id(&self) -> &str;
 
@@ -246,11 +260,11 @@ pub trait Listed: DeserializeOwned {
 }
 
 /// The cursor of a merged listing, with the cursor of each shard: `0:12,1:38`.
-pub struct Positions(pub BTreeMap<u8, String>);
+pub struct MergedCursor(pub BTreeMap<u8, String>);
 
-impl Positions {
+impl MergedCursor {
     /// Parses a cursor. A shard that it does not name starts from its first item.
-    pub fn read(cursor: Option<&str>) -> Self {
+    pub fn parse(cursor: Option<&str>) -> Self {
         let mut positions = BTreeMap::new();
         for pair in cursor.unwrap_or_default().split(',') {
             if let Some((shard, position)) = pair.split_once(':')
@@ -263,7 +277,7 @@ impl Positions {
     }
 
     /// The cursor as a caller gets it.
-    pub fn written(&self) -> String {
+    pub fn encode(&self) -> String {
         let pairs: Vec<String> = self
             .0
             .iter()
@@ -273,19 +287,19 @@ impl Positions {
     }
 }
 
-impl Listed for AuditJson {
+impl MergeableItem for AuditJson {
     fn id(&self) -> &str {
         &self.line
     }
 }
 
-impl Listed for ProposalJson {
+impl MergeableItem for ProposalJson {
     fn id(&self) -> &str {
         &self.proposal
     }
 }
 
-impl Listed for RequestJson {
+impl MergeableItem for RequestJson {
     fn id(&self) -> &str {
         &self.request
     }

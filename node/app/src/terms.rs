@@ -6,7 +6,7 @@ pub mod routes;
 use allod_api::TermsChoiceJson;
 use allod_protocol::{
     model::path::Selector,
-    sharing::terms::choice::{Choose, Loan},
+    sharing::terms::choice::{ChooseTerms, PlannedGrant},
     step::command::{Answer, Command, WithAnswers},
 };
 use futures::FutureExt;
@@ -15,9 +15,9 @@ use crate::server::{Api, Reply};
 
 /// Runs a command that lends. If its terms were never proposed, this proposes them and tries again:
 /// a company that accepts them in advance has signed by the time it acknowledges them.
-pub async fn lend<C: Command>(
+pub async fn lend_under_terms<C: Command>(
     api: &Api,
-    loan: Loan,
+    loan: PlannedGrant,
     terms_name: Option<String>,
     selectors: &[Selector],
     make_command: impl Fn() -> C,
@@ -33,8 +33,8 @@ pub async fn lend<C: Command>(
 
     match run().await {
         Err(failure) if failure.id == "terms-not-signed" => {
-            api.run(Choose {
-                loan,
+            api.run(ChooseTerms {
+                grant: loan,
                 named: terms_name,
                 propose: true,
             })
@@ -47,9 +47,9 @@ pub async fn lend<C: Command>(
 
 /// Returns the terms under which an ask would be granted. If there are none, answering the ask
 /// reports why.
-pub async fn choice_for(api: &Api, ask: &str) -> Option<TermsChoiceJson> {
-    let choose = Choose {
-        loan: Loan::Asked(ask.to_owned()),
+pub async fn find_choice_for_ask(api: &Api, ask: &str) -> Option<TermsChoiceJson> {
+    let choose = ChooseTerms {
+        grant: PlannedGrant::Asked(ask.to_owned()),
         named: None,
         propose: false,
     };

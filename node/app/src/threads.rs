@@ -6,13 +6,16 @@ use allod_api::{
     ThreadJson, UnmutePeer,
 };
 use allod_protocol::{
-    exchanges::threads::{List, Mute, NeedsNoAnswer, Show, Write},
+    exchanges::threads::{
+        ListThreads as ListThreadsTask, MarkNoAnswerNeeded, Mute, ShowThread as ShowThreadTask,
+        WriteMessage,
+    },
     step::command::Page,
 };
 
 use crate::{
-    server::{Api, Reply, Routes, bad_parameter, internal, page},
-    shards::{Listed, Others},
+    server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_page},
+    shards::{MergeableItem, OtherShards},
 };
 
 pub fn routes() -> Routes {
@@ -22,7 +25,7 @@ pub fn routes() -> Routes {
             list_threads,
             show_thread,
             send_message,
-            settle_thread = |SettleThread { name }| Ok(NeedsNoAnswer(name)),
+            settle_thread = |SettleThread { name }| Ok(MarkNoAnswerNeeded(name)),
             mute_peer = |MutePeer { name }| Ok(Mute {
                 peer: name,
                 is_muted: true
@@ -36,20 +39,24 @@ pub fn routes() -> Routes {
 }
 
 /// Handles `GET /v1/messages`.
-async fn list_threads(api: Api, others: Others, request: ListThreads) -> Reply<Items<ThreadJson>> {
-    let page = page(request.limit, request.after)?;
+async fn list_threads(
+    api: Api,
+    others: OtherShards,
+    request: ListThreads,
+) -> Reply<Items<ThreadJson>> {
+    let page = parse_page(request.limit, request.after)?;
     let own = api
-        .answer(List {
+        .answer(ListThreadsTask {
             only_awaiting: request.awaiting,
             page: others.own_page(&page),
         })
         .await?;
 
     let order = |thread: &ThreadJson| (!thread.awaits_answer, std::cmp::Reverse(thread.at));
-    Ok(others.merge(&page, own, order).await)
+    Ok(others.merge_pages(&page, own, order).await)
 }
 
-impl Listed for ThreadJson {
+impl MergeableItem for ThreadJson {
     fn id(&self) -> &str {
         &self.id
     }
@@ -57,11 +64,11 @@ impl Listed for ThreadJson {
 
 /// Handles `GET /v1/peers/{name}/messages`.
 pub async fn show_thread(api: Api, request: ShowThread) -> Reply<MessagesJson> {
-    let Page { limit, after } = page(request.limit, request.after)?;
+    let Page { limit, after } = parse_page(request.limit, request.after)?;
     let before = after.map(|after| after.parse::<u64>()).transpose();
     let before = before.map_err(|_| bad_parameter("after", "is not the `next` of a page"))?;
 
-    let show = Show {
+    let show = ShowThreadTask {
         peer: request.name,
         before,
         limit,
@@ -72,7 +79,7 @@ pub async fn show_thread(api: Api, request: ShowThread) -> Reply<MessagesJson> {
 /// Handles `POST /v1/peers/{name}/messages`.
 pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> Reply<MessageJson> {
     let number = api
-        .output(Write {
+        .output(WriteMessage {
             peer: name.clone(),
             text,
         })
@@ -80,12 +87,12 @@ pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> 
 
     // A peer that is online has accepted or rejected it by now.
     let mut page = api
-        .output(Show {
+        .output(ShowThreadTask {
             peer: name,
             before: Some(number + 1),
             limit: 1,
         })
         .await?;
     let message = page.messages.items.pop();
-    Ok(message.ok_or_else(|| internal("messages"))?.into())
+    Ok(message.ok_or_else(|| internal_failure("messages"))?.into())
 }

@@ -4,23 +4,23 @@ use allod_api::{Day, DoneJson, HiddenItemJson, HideItem, Items, ListHiddenItems}
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
-use crate::server::{Api, Reply, Routes, input::bad_parameter, rows::Row};
+use crate::server::{Api, Reply, Routes, input::bad_parameter, rows::SingletonRow};
 
 /// This is enough for years of use. Beyond it the oldest mark goes, which can only bring an item
 /// back.
-const MARKS_MAX: usize = 1_000;
+const HIDDEN_MAX: usize = 1_000;
 
 /// The digest of each item, with the day on which it comes back. The newest is first.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-struct Marks(Vec<(u64, Option<String>)>);
+struct HiddenItems(Vec<(u64, Option<String>)>);
 
-impl Coded for Marks {}
+impl Coded for HiddenItems {}
 
-impl Row for Marks {
+impl SingletonRow for HiddenItems {
     const NAME: &'static str = "today.hidden";
 }
 
-impl Marks {
+impl HiddenItems {
     fn remove(&mut self, item: u64) {
         self.0.retain(|(known, _)| *known != item);
     }
@@ -32,11 +32,11 @@ impl Marks {
             until
                 .as_deref()
                 .and_then(Day::parse)
-                .is_none_or(|day| today.since(day) <= 0)
+                .is_none_or(|day| today.days_since(day) <= 0)
         });
         self.0
             .insert(0, (item, until.map(|day| day.date().to_string())));
-        self.0.truncate(MARKS_MAX);
+        self.0.truncate(HIDDEN_MAX);
     }
 }
 
@@ -46,7 +46,7 @@ pub fn routes() -> Routes {
 
 /// Handles `GET /v1/today/hidden`.
 async fn list_hidden_items(api: Api, _: ListHiddenItems) -> Reply<Items<HiddenItemJson>> {
-    let Marks(marks) = api.row().await?;
+    let HiddenItems(marks) = api.load_row().await?;
     Ok(marks
         .into_iter()
         .map(|(item, until)| HiddenItemJson {
@@ -64,8 +64,8 @@ async fn hide_item(api: Api, HideItem { id, until, undo }: HideItem) -> Reply<Do
         .map(|day| Day::parse(&day).ok_or_else(|| bad_parameter("until", "is not a day")))
         .transpose()?;
 
-    let today = Day::of(api.now());
-    api.change_row(move |marks: &mut Marks| {
+    let today = Day::from_timestamp(api.now());
+    api.change_row(move |marks: &mut HiddenItems| {
         if undo {
             marks.remove(item)
         } else {
@@ -82,19 +82,19 @@ mod tests {
 
     #[test]
     fn marks_that_have_run_out_go_first_and_then_the_oldest() {
-        let mut marks = Marks::default();
+        let mut marks = HiddenItems::default();
         let today = Day::parse("2031-01-06").unwrap();
         marks.add(0, None, today);
-        marks.add(1, Some(today.plus(1)), today);
-        marks.add(2, None, today.plus(2));
+        marks.add(1, Some(today.add_days(1)), today);
+        marks.add(2, None, today.add_days(2));
         assert_eq!(marks.0, [(2, None), (0, None)]);
 
-        for item in (3..).take(MARKS_MAX - 1) {
+        for item in (3..).take(HIDDEN_MAX - 1) {
             marks.add(item, None, today);
         }
         assert_eq!(
             (marks.0.len(), marks.0.last()),
-            (MARKS_MAX, Some(&(2, None)))
+            (HIDDEN_MAX, Some(&(2, None)))
         );
     }
 }

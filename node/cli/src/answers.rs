@@ -7,28 +7,31 @@ use allod_protocol::model::market::ComputedAnswer;
 use itertools::Itertools;
 
 use crate::terminal::{
-    Done, Row, Session,
+    CliResult, Row, Session,
     arguments::NoArgs,
-    forms::say_with_try,
-    notes::Notes,
+    formatting::print_with_hint,
+    help_notes::HelpNotes,
     row::print_table,
-    screen::{lang, print, say, translate},
+    screen::{lang, print, print_message, translate},
 };
 
 commands! {
-    Answers(NoArgs) => answers, Notes::items::<ComputedAnswerJson>();
+    Answers(NoArgs) => answers, HelpNotes::items::<ComputedAnswerJson>();
 }
 
-async fn answers(session: &Session, _: NoArgs) -> Done {
-    let items = session.answer(ListComputedAnswers::new()).await?.items;
-    print_table(&items, row)?;
+async fn answers(session: &Session, _: NoArgs) -> CliResult {
+    let items = session
+        .call_or_print_json(ListComputedAnswers::new())
+        .await?
+        .items;
+    print_table(&items, answer_row)?;
     print("")?;
 
     let is_company =
         |item: &ComputedAnswerJson| item.missing.as_deref() == Some(ComputedAnswerJson::PERSON);
     let first = match items.first() {
         Some(first) if !is_company(first) => first,
-        _ => return say("answers-for-companies"),
+        _ => return print_message("answers-for-companies"),
     };
 
     let day = first
@@ -36,7 +39,7 @@ async fn answers(session: &Session, _: NoArgs) -> Done {
         .parse()
         .map(|day| long_date(day, lang()))
         .unwrap_or_default();
-    say(msg!("answers-as-of", day))?;
+    print_message(msg!("answers-as-of", day))?;
 
     // Neighbouring answers that lack the same input get one hint.
     let missing_inputs = items
@@ -44,12 +47,12 @@ async fn answers(session: &Session, _: NoArgs) -> Done {
         .filter_map(|item| Some((item.missing.as_deref()?, &item.path)))
         .dedup_by(|(previous, _), (next, _)| previous == next);
     for (missing, path) in missing_inputs {
-        say_with_try(msg!("node-answer-lacks", path, missing))?;
+        print_with_hint(msg!("node-answer-lacks", path, missing))?;
     }
     Ok(())
 }
 
-fn row(item: &ComputedAnswerJson) -> Row {
+fn answer_row(item: &ComputedAnswerJson) -> Row {
     let Some(answer) = ComputedAnswer::parse(&item.path) else {
         return Row::new();
     };

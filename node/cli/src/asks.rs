@@ -13,7 +13,7 @@ use allod_formats::time_text;
 use allod_messages::{for_shell, plain};
 use allod_protocol::{
     model::{
-        limits::{AGENT_LOAN, AGENT_LOAN_MAX},
+        limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
         refusal::{Code, Refusal},
     },
     step::command::AskState,
@@ -22,34 +22,35 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use crate::{
-    assistants::goes_to,
+    assistants::describe_destination,
     grants,
-    peers::shown,
-    rules::note_flags,
+    peers::descriptions,
+    rules::warn_of_flags,
     terminal::{
-        CliError, Consent, Done, PagingArgs, Row, Session, Table,
-        arguments::Until,
-        asking::{self, ask_yes_no},
-        forms::{
-            self, check_answer_mode, end_time, is_answer, leaving_value, safe_text, short_form,
-            typed_purpose,
+        CliError, CliResult, Consent, PagingArgs, Row, Session, Table,
+        arguments::UntilArg,
+        formatting::{
+            self, check_answer_mode, format_end_time, format_value_to_share, is_computed_answer,
+            parse_purpose, safe_text, short_id,
         },
-        notes::Notes,
+        help_notes::HelpNotes,
+        prompt::{self, ask_yes_no},
         row::tabulate,
         screen::{
-            draw, is_json, note, note_lines, notice, print, print_lines, print_properties,
-            purpose_name, remark, say, say_apart, show_table, term, translate,
+            eprint_line, eprint_lines, eprint_message, eprint_unless_json, is_json, print,
+            print_lines, print_message, print_paragraph, print_properties, purpose_name,
+            render_table, show_table, translate, translate_term,
         },
     },
-    terms::choice_lines,
+    terms::terms_choice_lines,
 };
 
 commands! {
     Ask(AskArgs) => ask,
-        Notes::json::<AskedJson>().example("allod ask Ana contact/me/phone --purpose delivery");
-    Asks(AsksArgs) => asks, Notes::items::<AskJson>().example("allod asks");
-    Answer(AnswerArgs) => answer, Notes::json::<GrantedJson>().example("allod asks --in");
-    Decline(DeclineArgs) => decline, Notes::json::<DoneJson>().example("allod asks --in");
+        HelpNotes::json::<AskedJson>().example("allod ask Ana contact/me/phone --purpose delivery");
+    Asks(AsksArgs) => asks, HelpNotes::items::<AskJson>().example("allod asks");
+    Answer(AnswerArgs) => answer, HelpNotes::json::<GrantedJson>().example("allod asks --in");
+    Decline(DeclineArgs) => decline, HelpNotes::json::<DoneJson>().example("allod asks --in");
 }
 
 #[derive(Args)]
@@ -85,7 +86,7 @@ pub struct NewAskArgs {
     benefit: Option<String>,
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
-    #[arg(long, value_parser = forms::MODES)]
+    #[arg(long, value_parser = formatting::MODES)]
     mode: Option<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
@@ -93,7 +94,7 @@ pub struct NewAskArgs {
 
 impl NewAskArgs {
     /// Checks what was typed, and makes the request to this peer.
-    fn into_request(self, peer: String) -> Done<SendAsk> {
+    fn into_request(self, peer: String) -> CliResult<SendAsk> {
         let Self {
             paths: selectors,
             optional,
@@ -109,8 +110,8 @@ impl NewAskArgs {
             return Err(CliError::usage("cli-nothing-asked"));
         }
 
-        let purpose = typed_purpose(&purpose)?;
-        let until = Until { until }.end()?;
+        let purpose = parse_purpose(&purpose)?;
+        let until = UntilArg { until }.parse_future()?;
         Ok(SendAsk::new(peer, selectors, purpose)
             .optional(optional)
             .reason(reason)
@@ -121,35 +122,37 @@ impl NewAskArgs {
     }
 }
 
-async fn ask(session: &Session, args: AskArgs) -> Done {
+async fn ask(session: &Session, args: AskArgs) -> CliResult {
     let request = match (args.action, args.peer.zip(args.request)) {
         (Some(AskAction::Withdraw { ask }), _) => {
             return session
-                .order(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask))
+                .call_and_report(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask))
                 .await;
         }
-        (Some(AskAction::Everybody(args)), _) => return everybody::ask(session, *args).await,
+        (Some(AskAction::Everybody(args)), _) => {
+            return everybody::ask_everybody(session, *args).await;
+        }
         (None, Some((peer, args))) => args.into_request(peer)?,
         (None, None) => return Err(CliError::usage("cli-no-verb")),
     };
 
-    let answer = session.answer(&request).await?;
+    let answer = session.call_or_print_json(&request).await?;
     let id = if answer.state == AskDelivery::Queued {
         "ask-queued"
     } else {
         "ask-sent"
     };
-    say(msg!(id, ask = answer.ask, peer = request.peer))?;
+    print_message(msg!(id, ask = answer.ask, peer = request.peer))?;
 
     let mut all_selectors = request.selectors.iter().chain(&request.optional);
-    if request.mode.is_none() && all_selectors.any(|selector| is_answer(selector)) {
-        say("answers-asked-once")?;
+    if request.mode.is_none() && all_selectors.any(|selector| is_computed_answer(selector)) {
+        print_message("answers-asked-once")?;
     }
     Ok(())
 }
 
 /// Lists the selectors of an ask, and marks the optional ones.
-fn selectors(ask: &AskJson) -> String {
+fn format_selectors(ask: &AskJson) -> String {
     let mut labels = ask.selectors.iter().map(|item| {
         let selector = plain(&item.selector);
         if item.required {
@@ -178,9 +181,9 @@ pub enum AsksAction {
     Show { ask: String },
 }
 
-async fn asks(session: &Session, args: AsksArgs) -> Done {
+async fn asks(session: &Session, args: AsksArgs) -> CliResult {
     if let Some(AsksAction::Show { ask }) = args.action {
-        return show(session, &ask).await;
+        return show_ask(session, &ask).await;
     }
 
     let direction = if args.incoming {
@@ -191,12 +194,12 @@ async fn asks(session: &Session, args: AsksArgs) -> Done {
         None
     };
     session
-        .pages(ListAsks::new().direction(direction), &args.page)
-        .show("no-asks", row)
+        .paged_listing(ListAsks::new().direction(direction), &args.page)
+        .print("no-asks", summary_row)
         .await
 }
 
-fn row(ask: &AskJson) -> Row {
+fn summary_row(ask: &AskJson) -> Row {
     let details = [
         "column-benefit",
         "column-mode",
@@ -204,72 +207,76 @@ fn row(ask: &AskJson) -> Row {
         "column-declined-because",
         "column-grant",
     ];
-    properties(ask)
+    detail_row(ask)
         .into_iter()
         .filter(|(column, _)| !details.contains(column))
         .collect()
 }
 
-fn properties(ask: &AskJson) -> Row {
+fn detail_row(ask: &AskJson) -> Row {
     row! {
-        "column-ask" => short_form(&ask.ask),
+        "column-ask" => short_id(&ask.ask),
         "column-peer" => ask.peer,
-        "column-direction" => term("ask-direction", &ask.direction),
-        "column-selectors" => selectors(ask),
+        "column-direction" => translate_term("ask-direction", &ask.direction),
+        "column-selectors" => format_selectors(ask),
         "column-purpose" => purpose_name(&ask.purpose),
-        "recipients-column" => crate::recipients::names(&ask.recipients),
+        "recipients-column" => crate::recipients::join_names(&ask.recipients),
         "column-reason" => ask.reason,
         "column-benefit" => ask.benefit,
-        "column-mode" => term("mode", &ask.mode),
-        "column-until" => end_time(&ask.until),
+        "column-mode" => translate_term("mode", &ask.mode),
+        "column-until" => format_end_time(&ask.until),
         "column-at" => ask.at,
-        "column-state" => term("ask-state", &ask.state),
+        "column-state" => translate_term("ask-state", &ask.state),
         "column-declined-because" => ask.declined_because,
-        "column-grant" => short_form(&ask.grant),
+        "column-grant" => short_id(&ask.grant),
     }
 }
 
 /// Prints an ask with its terms, the values that it would get, and how to answer it.
-async fn show(session: &Session, id: &str) -> Done {
-    let detail = session.answer(ShowAsk::new(id)).await?;
+async fn show_ask(session: &Session, id: &str) -> CliResult {
+    let detail = session.call_or_print_json(ShowAsk::new(id)).await?;
     let ask = &detail.ask;
-    print_properties(&properties(ask))?;
-    print_lines(choice_lines(&ask.ask, &ask.peer, detail.under.as_ref()))?;
-    print_lines(crate::recipients::asked(ask))?;
-    note_flags(&detail.flags);
+    print_properties(&detail_row(ask))?;
+    print_lines(terms_choice_lines(
+        &ask.ask,
+        &ask.peer,
+        detail.under.as_ref(),
+    ))?;
+    print_lines(crate::recipients::describe_for_ask(ask))?;
+    warn_of_flags(&detail.flags);
 
     let AskDetailJson {
         ask,
         mut values,
         agent,
         ..
-    } = with_alike(session, detail, asking::has_terminal()).await?;
-    let unset = unset(&ask, &values);
-    values.extend(unset.iter().map(|selector| no_value_yet(selector)));
+    } = offer_similar_values(session, detail, prompt::has_terminal()).await?;
+    let unset = selectors_without_value(&ask, &values);
+    values.extend(unset.iter().map(|selector| placeholder_field(selector)));
 
     if !values.is_empty() {
         print("")?;
         let heading = translate(msg!("would-leave", peer = &ask.peer));
         let identity = match agent {
-            Some(agent) => goes_to(&agent.runs_at),
-            None => shown::unproven_of(session, &ask.peer).await,
+            Some(agent) => describe_destination(&agent.runs_at),
+            None => descriptions::fetch_identity_description(session, &ask.peer).await,
         };
         print(&format!("{heading} {identity}"))?;
         show_table(values_table(&values))?;
     }
 
-    if is_ours_to_answer(&ask) {
+    if is_open_and_incoming(&ask) {
         suggest_answer_command(&ask, &unset)?;
     }
     Ok(())
 }
 
 /// Prints the command that answers an ask, of which the selectors `unset` have no value.
-fn suggest_answer_command(ask: &AskJson, unset: &[&str]) -> Done {
+fn suggest_answer_command(ask: &AskJson, unset: &[&str]) -> CliResult {
     // An optional field needs its own confirmation, so the command leaves it out.
-    let mut selectors = lendable(ask, unset);
+    let mut selectors = lendable_selectors(ask, unset);
     selectors.retain(|selector| is_preselected(ask, selector));
-    let options = only(&selectors);
+    let options = format_only_options(&selectors);
 
     let is_partial = unset.iter().any(|selector| is_field(selector)) && !options.is_empty();
     let id = if is_partial {
@@ -277,15 +284,15 @@ fn suggest_answer_command(ask: &AskJson, unset: &[&str]) -> Done {
     } else {
         "asks-next"
     };
-    say_apart(msg!(id, ask = &ask.ask, lent = options))
+    print_paragraph(msg!(id, ask = &ask.ask, lent = options))
 }
 
 /// Offers to copy a similar value into each missing field. Returns the updated ask.
-async fn with_alike(
+async fn offer_similar_values(
     session: &Session,
     detail: AskDetailJson,
     may_ask: bool,
-) -> Done<AskDetailJson> {
+) -> CliResult<AskDetailJson> {
     if is_json() {
         return Ok(detail);
     }
@@ -308,7 +315,7 @@ async fn with_alike(
                 value
             };
             let line = format!("{selector}={}", for_shell(&escaped));
-            notice(msg!("ask-alike", line, ..facts));
+            eprint_message(msg!("ask-alike", line, ..facts));
         } else if ask_yes_no(msg!("ask-alike-copy", ..facts)).await? {
             items.push(SetItemJson::new(selector, value));
         }
@@ -318,26 +325,26 @@ async fn with_alike(
         return Ok(detail);
     }
 
-    session.json(SetFields::new(items)).await?;
+    session.call_raw(SetFields::new(items)).await?;
     session.call(ShowAsk::new(&ask.ask)).await
 }
 
-fn is_ours_to_answer(ask: &AskJson) -> bool {
+fn is_open_and_incoming(ask: &AskJson) -> bool {
     ask.state == AskState::Open && ask.direction == AskWay::In
 }
 
 /// Whether the selector names one field. A field can be lent only if it has a value, but a column
 /// can be lent while empty.
 fn is_field(selector: &str) -> bool {
-    !allod_messages::things::is_column(selector)
+    !allod_messages::fields::is_column(selector)
 }
 
 /// Returns the selector under which a value would be lent.
-fn leaves_as(value: &FieldJson) -> &str {
+fn selector_of(value: &FieldJson) -> &str {
     value.selector.as_ref().unwrap_or(&value.path)
 }
 
-fn asked(ask: &AskJson) -> impl Iterator<Item = &str> {
+fn requested_selectors(ask: &AskJson) -> impl Iterator<Item = &str> {
     ask.selectors.iter().map(|item| item.selector.as_str())
 }
 
@@ -350,24 +357,24 @@ fn is_preselected(ask: &AskJson, selector: &str) -> bool {
 }
 
 /// Returns the selectors of an open incoming ask that have no value here.
-fn unset<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
-    if !is_ours_to_answer(ask) {
+fn selectors_without_value<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
+    if !is_open_and_incoming(ask) {
         return Vec::new();
     }
-    asked(ask)
-        .filter(|selector| values.iter().all(|value| leaves_as(value) != *selector))
+    requested_selectors(ask)
+        .filter(|selector| values.iter().all(|value| selector_of(value) != *selector))
         .collect()
 }
 
 /// The selectors of an ask that can be lent now.
-fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
-    asked(ask)
+fn lendable_selectors<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
+    requested_selectors(ask)
         .filter(|selector| !is_field(selector) || !unset.contains(selector))
         .collect()
 }
 
 /// Formats selectors as the options that follow `answer ASK`.
-fn only(selectors: &[&str]) -> String {
+fn format_only_options(selectors: &[&str]) -> String {
     selectors
         .iter()
         .map(|selector| format!("--only {}", for_shell(selector)))
@@ -375,7 +382,7 @@ fn only(selectors: &[&str]) -> String {
 }
 
 /// Returns the placeholder row for a selector without a value.
-fn no_value_yet(selector: &str) -> FieldJson {
+fn placeholder_field(selector: &str) -> FieldJson {
     FieldJson {
         path: selector.to_owned(),
         value: translate("no-value-yet").into(),
@@ -387,7 +394,7 @@ fn values_table<'a>(values: impl IntoIterator<Item = &'a FieldJson>) -> Table {
     tabulate(values, |item| {
         row! {
             "column-path" => item.path,
-            "column-value" => leaving_value(item),
+            "column-value" => format_value_to_share(item),
         }
     })
 }
@@ -398,8 +405,8 @@ pub struct AnswerArgs {
     #[arg(long, value_name = "PATH")]
     only: Vec<String>,
     #[command(flatten)]
-    until: Until,
-    #[arg(long, value_parser = forms::MODES)]
+    until: UntilArg,
+    #[arg(long, value_parser = formatting::MODES)]
     mode: Option<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
@@ -408,9 +415,9 @@ pub struct AnswerArgs {
 }
 
 /// Answers an ask with a grant, after the person has chosen the selectors and seen the values.
-async fn answer(session: &Session, args: AnswerArgs) -> Done {
+async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     let consent = args.consent;
-    let until = args.until.end()?;
+    let until = args.until.parse_future()?;
     let detail = session.call(ShowAsk::new(&args.ask)).await?;
 
     // An ask that has ended is refused before any question.
@@ -430,10 +437,10 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let mut identity = None;
     if !consent.yes {
         let peer_details = session.call(ShowPeer::new(&peer)).await?;
-        shown::can_be_lent_to(&peer_details)?;
-        consent.required()?;
-        identity = Some(shown::unproven(&peer_details));
-        say_who_asks(&detail.ask);
+        descriptions::require_can_receive_grant(&peer_details)?;
+        consent.require_obtainable()?;
+        identity = Some(descriptions::describe_identity(&peer_details));
+        eprint_ask_summary(&detail.ask);
     }
 
     let terms_choice = if args.terms.is_none() && !is_json() {
@@ -441,7 +448,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     } else {
         None
     };
-    note_lines(choice_lines(&detail.ask.ask, &peer, terms_choice));
+    eprint_lines(terms_choice_lines(&detail.ask.ask, &peer, terms_choice));
     if terms_choice.is_some_and(TermsChoiceJson::needs_answer) {
         return Err(Refusal::TermsDiffer {
             peer,
@@ -450,16 +457,16 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         .into());
     }
 
-    if consent.has_reader() {
-        note_lines(crate::recipients::asked(&detail.ask));
-        note_flags(&detail.flags);
+    if consent.has_human_reader() {
+        eprint_lines(crate::recipients::describe_for_ask(&detail.ask));
+        warn_of_flags(&detail.flags);
     }
 
     let AskDetailJson {
         ask, mut values, ..
-    } = with_alike(session, detail, consent.is_asked()).await?;
-    let unset = unset(&ask, &values);
-    let chosen = choose(&ask, &unset, args.only, consent).await?;
+    } = offer_similar_values(session, detail, consent.will_prompt()).await?;
+    let unset = selectors_without_value(&ask, &values);
+    let chosen = choose_selectors(&ask, &unset, args.only, consent).await?;
     if chosen.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
     }
@@ -467,25 +474,25 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     check_answer_mode(args.mode.as_deref(), &chosen)?;
     require_values(session, &ask, &chosen, &unset).await?;
 
-    if consent.has_reader() {
+    if consent.has_human_reader() {
         let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
-        values.retain(|value| is_chosen(leaves_as(value)));
+        values.retain(|value| is_chosen(selector_of(value)));
         if !values.is_empty() {
             let unset = unset.iter().filter(|selector| is_chosen(selector));
-            values.extend(unset.map(|selector| no_value_yet(selector)));
+            values.extend(unset.map(|selector| placeholder_field(selector)));
         }
 
         let end = until.or(ask.until.timestamp());
         let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
         let identity = match identity {
             Some(identity) => identity,
-            None => shown::unproven_of(session, &peer).await,
+            None => descriptions::fetch_identity_description(session, &peer).await,
         };
-        let recipient = grants::Recipient {
+        let recipient = grants::PreviewedHolder {
             name: &peer,
-            unproven: &identity,
+            identity: &identity,
         };
-        grants::show_leaving(recipient, &values, &ask.purpose, end, mode, consent)?;
+        grants::preview_grant(recipient, &values, &ask.purpose, end, mode, consent)?;
     }
 
     consent.confirm(msg!("grant-ask", peer)).await?;
@@ -494,7 +501,7 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         .until(until)
         .mode(args.mode.as_deref().map(Word::parse))
         .terms(args.terms);
-    grants::say_granted(session.answer(request).await?)
+    grants::print_granted(session.call_or_print_json(request).await?)
 }
 
 /// Fails if one of the `chosen` fields is among those without a value. The error says how to set
@@ -504,7 +511,7 @@ async fn require_values(
     ask: &AskJson,
     chosen: &[String],
     unset: &[&str],
-) -> Done {
+) -> CliResult {
     let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
     let missing = unset
         .iter()
@@ -515,15 +522,15 @@ async fn require_values(
         return Ok(());
     };
 
-    if let Some(answer) = missing.iter().find(|selector| is_answer(selector)) {
+    if let Some(answer) = missing.iter().find(|selector| is_computed_answer(selector)) {
         // Reading a computed answer fails with an error that names the missing input.
-        session.json(ReadFields::new([answer])).await?;
+        session.call_raw(ReadFields::new([answer])).await?;
     }
 
     // A value that exists for one peer only is set at a path with that peer's id.
-    let path = if allod_messages::things::is_only_for(first) {
+    let path = if allod_messages::fields::is_only_for(first) {
         let peer = session.call(ShowPeer::new(safe_text(&ask.peer))).await?;
-        allod_messages::things::filled_in_at(first, &peer.id)
+        allod_messages::fields::filled_in_at(first, &peer.id)
     } else {
         first.to_owned()
     };
@@ -538,22 +545,22 @@ async fn require_values(
         })
         .join(", ");
 
-    let mut others = lendable(ask, unset);
+    let mut others = lendable_selectors(ask, unset);
     others.retain(|selector| is_chosen(selector));
     let message = msg!(
         "cli-ask-no-value",
         ask = &ask.ask,
         missing,
         path,
-        lent = only(&others)
+        lent = format_only_options(&others)
     );
     Err(CliError::failed(Code::NotFound, message))
 }
 
 /// Reminds the person of open asks after another command. A failure here does not fail that
 /// command.
-pub async fn say_waiting(session: &Session) {
-    if is_json() || !asking::has_terminal() {
+pub async fn remind_of_open_asks(session: &Session) {
+    if is_json() || !prompt::has_terminal() {
         return;
     }
 
@@ -569,22 +576,22 @@ pub async fn say_waiting(session: &Session) {
         .collect_vec();
     match open[..] {
         [] => {}
-        [ask] => notice(msg!(
+        [ask] => eprint_message(msg!(
             "asked-of-you",
             peer = &ask.peer,
             count = ask.selectors.len()
         )),
-        _ => notice(msg!("asks-wait", count = open.len())),
+        _ => eprint_message(msg!("asks-wait", count = open.len())),
     }
 }
 
 /// Prints who asks, for what and why. This comes before the first prompt.
-fn say_who_asks(ask: &AskJson) {
+fn eprint_ask_summary(ask: &AskJson) {
     let mut lines = vec![
         translate(msg!(
             "answer-who",
             peer = &ask.peer,
-            selectors = selectors(ask)
+            selectors = format_selectors(ask)
         )),
         translate(msg!(
             "leaving-purpose",
@@ -601,8 +608,8 @@ fn say_who_asks(ask: &AskJson) {
         lines.push(translate(msg!("answer-benefit", benefit)));
     }
 
-    note_lines(lines);
-    note("");
+    eprint_lines(lines);
+    eprint_line("");
 }
 
 /// Returns the selectors to lend: those in `--only`, or else the required ones and those that the
@@ -610,12 +617,12 @@ fn say_who_asks(ask: &AskJson) {
 ///
 /// Optional and delicate selectors need a confirmation. An optional field without a value is left
 /// out with a note.
-pub async fn choose(
+pub async fn choose_selectors(
     ask: &AskJson,
     unset: &[&str],
     only: Vec<String>,
     consent: Consent,
-) -> Done<Vec<String>> {
+) -> CliResult<Vec<String>> {
     if !only.is_empty() {
         return Ok(only);
     }
@@ -623,15 +630,15 @@ pub async fn choose(
     let mut chosen = Vec::new();
     for item in &ask.selectors {
         let selector = item.selector.as_str();
-        let needs_prompt = !item.required && consent.is_asked();
+        let needs_prompt = !item.required && consent.will_prompt();
         if needs_prompt && is_field(selector) && unset.contains(&selector) {
-            notice(msg!("answer-left-out", selector));
+            eprint_message(msg!("answer-left-out", selector));
             continue;
         }
 
         let is_chosen = match (item.delicate, consent.yes) {
             (true, true) => {
-                remark(msg!("answer-delicate-left-out", selector));
+                eprint_unless_json(msg!("answer-delicate-left-out", selector));
                 false
             }
             (true, false) => ask_yes_no(msg!("answer-delicate-ask", selector)).await?,
@@ -655,10 +662,10 @@ pub struct DeclineArgs {
     reason: Option<String>,
 }
 
-async fn decline(session: &Session, args: DeclineArgs) -> Done {
+async fn decline(session: &Session, args: DeclineArgs) -> CliResult {
     let request = DeclineAsk::new(&args.ask).reason(args.reason);
     session
-        .order(request, msg!("decline-done", ask = args.ask))
+        .call_and_report(request, msg!("decline-done", ask = args.ask))
         .await
 }
 
@@ -669,15 +676,15 @@ async fn answer_assistant(
     detail: &AskDetailJson,
     agent: &AgentAskJson,
     args: AnswerArgs,
-) -> Done {
+) -> CliResult {
     let ask = &detail.ask;
-    let until = args.until.end()?;
+    let until = args.until.parse_future()?;
     let now = time_text::now();
     let consent = args.consent;
 
-    let default_end = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
+    let default_end = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_GRANT_DURATION));
     let end = until.unwrap_or(default_end);
-    if end > now.after(AGENT_LOAN_MAX) {
+    if end > now.after(AGENT_GRANT_DURATION_MAX) {
         return Err(Refusal::AgentTerms {
             peer: ask.peer.clone(),
         }
@@ -692,7 +699,7 @@ async fn answer_assistant(
         ));
     }
 
-    let mut only = choose(ask, &[], args.only.clone(), consent).await?;
+    let mut only = choose_selectors(ask, &[], args.only.clone(), consent).await?;
     only.retain(|path| {
         args.only.contains(path) || detail.values.iter().any(|value| value.path == *path)
     });
@@ -700,40 +707,40 @@ async fn answer_assistant(
         return Err(CliError::usage(msg!("cli-nothing-chosen", ..facts)));
     }
 
-    if consent.has_reader() {
+    if consent.has_human_reader() {
         let values = detail
             .values
             .iter()
             .filter(|value| only.contains(&value.path));
-        notice(msg!("agent-would-get", ..facts));
-        note(&draw(values_table(values)));
-        notice(msg!(
+        eprint_message(msg!("agent-would-get", ..facts));
+        eprint_line(&render_table(values_table(values)));
+        eprint_message(msg!(
             "leaving-purpose",
             purpose = purpose_name(&ask.purpose)
         ));
         let reason = translate(msg!("agent-quoted", reason = ask.reason.as_text()));
-        note(&format!(
+        eprint_line(&format!(
             "{reason} {}\n{}",
             translate("agent-own-words"),
-            goes_to(&agent.runs_at)
+            describe_destination(&agent.runs_at)
         ));
     }
 
     consent.confirm(msg!("grant-ask", ..facts)).await?;
     // `--yes` gives only the first confirmation. A grant of more than an hour needs a second one.
-    if end > now.after(AGENT_LOAN) {
+    if end > now.after(AGENT_GRANT_DURATION) {
         if Consent::default().is_missing() {
             return Err(CliError::usage("agent-longer-needs-terminal"));
         }
-        asking::require_yes(msg!("agent-longer-ask", ..facts)).await?;
+        prompt::require_yes(msg!("agent-longer-ask", ..facts)).await?;
     }
 
     let request = AnswerAsk::new(&ask.ask)
         .only(only)
         .until(until)
         .mode(args.mode.as_deref().map(Word::parse));
-    let granted = session.answer(request).await?;
-    say(msg!(
+    let granted = session.call_or_print_json(request).await?;
+    print_message(msg!(
         "agent-lent",
         quoted = for_shell(&ask.peer),
         peer = &ask.peer,

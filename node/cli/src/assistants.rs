@@ -14,26 +14,26 @@ use allod_protocol::model::refusal::{Code, Refusal};
 use clap::Subcommand;
 
 use crate::terminal::{
-    CliError, Consent, Done, Explained, Session,
+    CliError, CliResult, Consent, ExplainError, Session,
     arguments::ActionArgs,
-    asking::{self, passphrase_question},
-    forms::say_with_try,
-    notes::Notes,
-    screen::{end_if_json, json_or, print, say, say_apart, translate},
+    formatting::print_with_hint,
+    help_notes::HelpNotes,
+    prompt::{self, passphrase_question},
+    screen::{end_if_json, parse_or_print_json, print, print_message, print_paragraph, translate},
 };
 
 commands! {
     Agent(ActionArgs<Action>) => agent,
-        Notes::items::<AgentJson>()
-            .or::<AgentJson>("add")
+        HelpNotes::items::<AgentJson>()
+            .with_option::<AgentJson>("add")
             .example("allod agent add 'My assistant' --runs-at 'this machine'");
     Mcp(mcp::McpArgs) => mcp::mcp,
-        Notes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
+        HelpNotes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
 }
 
-/// The commands before which [`before`] never prompts: five that need no passphrase, those that ask
-/// for a secret themselves, and `mcp`.
-const UNASKED: [&str; 12] = [
+/// The commands before which [`prompt_for_passphrase_if_needed`] never prompts: five that need no
+/// passphrase, those that ask for a secret themselves, and `mcp`.
+const COMMANDS_WITHOUT_PROMPT: [&str; 12] = [
     "status",
     "stop",
     "lock",
@@ -68,69 +68,73 @@ pub enum Action {
 
 /// Asks for the passphrase if the node will require it for this command. This is only a
 /// convenience, since the node checks each request itself.
-pub async fn before(session: &Session, verb: &str) -> Done {
-    if UNASKED.contains(&verb) || assistant_folders::folders(&session.home).next().is_none() {
+pub async fn prompt_for_passphrase_if_needed(session: &Session, verb: &str) -> CliResult {
+    if COMMANDS_WITHOUT_PROMPT.contains(&verb)
+        || assistant_folders::list_folders(&session.home)
+            .next()
+            .is_none()
+    {
         return Ok(());
     }
 
     // Listing the assistants is a probe: it needs the passphrase whenever other requests do.
     let probe = session.client.call(ListAgents::new()).await;
-    if probe.is_err_and(|error| error.wants_passphrase()) {
-        type_passphrase(session).await?;
-        session.json(ListAgents::new()).await?;
+    if probe.is_err_and(|error| error.needs_passphrase()) {
+        authenticate_at_terminal(session).await?;
+        session.call_raw(ListAgents::new()).await?;
     }
     Ok(())
 }
 
 /// Asks for the passphrase, and has the client send it with its further requests.
-async fn type_passphrase(session: &Session) -> Done {
+async fn authenticate_at_terminal(session: &Session) -> CliResult {
     // The question goes to the terminal itself, so the output may be redirected.
-    if !terminal::is_present() || !asking::is_attended() {
+    if !terminal::is_present() || !prompt::is_attended() {
         return Err(CliError::failed(Code::Locked, PASSPHRASE_NEEDED));
     }
 
-    process::keep_out_others().map_err(CliError::internal)?;
-    let passphrase = asking::hidden(passphrase_question(session)).await?;
-    session.client.prove(&passphrase);
+    process::protect_memory().map_err(CliError::internal)?;
+    let passphrase = prompt::ask_secret(passphrase_question(session)).await?;
+    session.client.set_passphrase(&passphrase);
     Ok(())
 }
 
-async fn agent(session: &Session, args: ActionArgs<Action>) -> Done {
+async fn agent(session: &Session, args: ActionArgs<Action>) -> CliResult {
     match args.action.unwrap_or(Action::List) {
         Action::Add { name, runs_at } => add(session, AddAgent::new(name, runs_at)).await,
         Action::List => list(session).await,
         Action::Show { name } => {
-            let agent = named(session, name).await?;
+            let agent = find_by_name(session, name).await?;
             end_if_json(&agent)?;
-            show(&agent)
+            print_setup(&agent)
         }
         Action::Remove { name, consent } => {
-            let agent = named(session, name).await?;
+            let agent = find_by_name(session, name).await?;
             let peer = &agent.agent;
             consent.confirm(msg!("agent-remove-ask", peer)).await?;
             session
-                .order(RemoveAgent::new(&agent.id), msg!("agent-removed", peer))
+                .call_and_report(RemoveAgent::new(&agent.id), msg!("agent-removed", peer))
                 .await
         }
     }
 }
 
-async fn add(session: &Session, request: AddAgent) -> Done {
-    let added = match session.try_json(&request).await {
-        Err(error) if error.wants_passphrase() => {
-            type_passphrase(session).await?;
-            session.json(request).await?
+async fn add(session: &Session, request: AddAgent) -> CliResult {
+    let added = match session.try_call_raw(&request).await {
+        Err(error) if error.needs_passphrase() => {
+            authenticate_at_terminal(session).await?;
+            session.call_raw(request).await?
         }
-        other => other.explained(session)?,
+        other => other.explain_error(session)?,
     };
 
-    let agent: AgentJson = json_or(&added)?;
-    say(msg!("agent-added", peer = &agent.agent))?;
-    show(&agent)?;
-    say("agent-added-gate")
+    let agent: AgentJson = parse_or_print_json(&added)?;
+    print_message(msg!("agent-added", peer = &agent.agent))?;
+    print_setup(&agent)?;
+    print_message("agent-added-gate")
 }
 
-async fn named(session: &Session, name: String) -> Done<AgentJson> {
+async fn find_by_name(session: &Session, name: String) -> CliResult<AgentJson> {
     let agents = session.call(ListAgents::new()).await?.items;
     agents
         .into_iter()
@@ -138,40 +142,40 @@ async fn named(session: &Session, name: String) -> Done<AgentJson> {
         .ok_or_else(|| Refusal::NoAgent { name }.into())
 }
 
-async fn list(session: &Session) -> Done {
-    let agents = session.answer(ListAgents::new()).await?.items;
+async fn list(session: &Session) -> CliResult {
+    let agents = session.call_or_print_json(ListAgents::new()).await?.items;
     let Some(first) = agents.first() else {
-        return say_with_try("agent-none");
+        return print_with_hint("agent-none");
     };
 
     for agent in &agents {
         let hint = translate(msg!("agent-see-reads", quoted = for_shell(&agent.agent)));
         print(&plain(&agent.agent))?;
-        print(&format!("  {}", goes_to(&agent.runs_at)))?;
+        print(&format!("  {}", describe_destination(&agent.runs_at)))?;
         print(&format!("  {hint}"))?;
     }
-    first.cut_off.iter().try_for_each(say_with_try)
+    first.cut_off.iter().try_for_each(print_with_hint)
 }
 
 /// Prints the settings that connect an assistant's program to this node.
-fn show(agent: &AgentJson) -> Done {
+fn print_setup(agent: &AgentJson) -> CliResult {
     let [file, code, claude, codex] = setup::snippets(agent);
-    print(&goes_to(&agent.runs_at))?;
+    print(&describe_destination(&agent.runs_at))?;
     for (id, lines) in [
         ("agent-lines-files", file),
         ("agent-lines-code", code),
         ("agent-lines-terminal", format!("{claude}\n{codex}")),
     ] {
-        say_apart(id)?;
+        print_paragraph(id)?;
         print(&lines)?;
     }
 
-    say_apart("agent-lines-restart")?;
-    say(msg!("agent-sandbox", socket = &agent.socket))
+    print_paragraph("agent-lines-restart")?;
+    print_message(msg!("agent-sandbox", socket = &agent.socket))
 }
 
 /// Returns the sentence that says where the values read by an assistant are sent.
-pub fn goes_to(runs_at: &str) -> String {
+pub fn describe_destination(runs_at: &str) -> String {
     let id = if runs_at == RUNS_HERE {
         "agent-runs-here"
     } else {

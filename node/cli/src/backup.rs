@@ -6,7 +6,7 @@ mod restore;
 use std::path::{Path, PathBuf};
 
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup, ProtectionJson};
-use allod_core::disk_space::Space;
+use allod_core::disk_space::DiskSpace;
 use allod_formats::time_text;
 use allod_home::config::Settings;
 use allod_messages::Argument;
@@ -18,23 +18,23 @@ use serde::Serialize;
 use crate::{
     files,
     terminal::{
-        CliError, Done, Explained, Session,
-        new_file::{ExistingFile, NewFile, directory_of},
-        notes::Notes,
-        screen::{end_if_json, say},
+        CliError, CliResult, ExplainError, Session,
+        help_notes::HelpNotes,
+        new_file::{IfExists, NewFile, directory_of},
+        screen::{end_if_json, print_message},
     },
 };
 
 commands! {
     Backup(BackupArgs) => backup,
-        Notes::keys(r#"{"file","bytes","records","at"}"#)
+        HelpNotes::keys(r#"{"file","bytes","records","at"}"#)
             .example("allod backup allod.backup")
-            .reminding();
+            .with_ask_reminder();
     Restore(restore::RestoreArgs) => restore::restore,
-        Notes::keys(r#"{"home","node","name","at","records","peers"}"#)
+        HelpNotes::keys(r#"{"home","node","name","at","records","peers"}"#)
             .example("allod restore allod.backup");
     Passphrase(passphrase::PassphraseArgs) => passphrase::passphrase,
-        Notes::json::<ProtectionJson>();
+        HelpNotes::json::<ProtectionJson>();
 }
 
 #[derive(Args)]
@@ -52,24 +52,24 @@ struct BackupJson<'a> {
     at: &'a str,
 }
 
-async fn backup(session: &Session, args: BackupArgs) -> Done {
+async fn backup(session: &Session, args: BackupArgs) -> CliResult {
     let destination = &args.file;
     if destination == Path::new("-") {
         return Err(CliError::usage("cli-backup-needs-file"));
     }
 
     let if_exists = if args.force {
-        ExistingFile::Replaced
+        IfExists::Replace
     } else {
-        ExistingFile::Kept
+        IfExists::Fail
     };
-    let file = NewFile::begin(destination, if_exists)?;
+    let file = NewFile::create(destination, if_exists)?;
 
     let download = session
         .client
         .download(DownloadBackup::new())
         .await
-        .explained(session)?;
+        .explain_error(session)?;
     let numeric_header = |name| {
         download
             .header(name)
@@ -83,14 +83,14 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
         .to_owned();
 
     let expected_bytes = numeric_header(CONTENT_LENGTH.as_str());
-    if !Space::fits(directory_of(destination), expected_bytes, &session.home) {
+    if !DiskSpace::has_room_for(directory_of(destination), expected_bytes, &session.home) {
         return Err(CliError::failed(
             Code::Failed,
             msg!("cli-backup-no-room", file = destination.display()),
         ));
     }
 
-    let size_bytes = files::receive(session, download, file, destination).await?;
+    let size_bytes = files::write_download(session, download, file, destination).await?;
     let file_name = destination.display().to_string();
     end_if_json(&BackupJson {
         file: &file_name,
@@ -100,15 +100,15 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
     })?;
     let at = time_text::parse_rfc3339(&at).map_or(Argument::Text(at), Argument::Time);
 
-    say(msg!(
+    print_message(msg!(
         "backup-done",
         file = file_name,
         records,
         kib = size_bytes.div_ceil(1024),
         at
     ))?;
-    if let Some(shard) = Settings::shard_of(&session.home) {
-        say(msg!("store-backup", shard))?;
+    if let Some(shard) = Settings::load_shard_number(&session.home) {
+        print_message(msg!("store-backup", shard))?;
     }
-    say("backup-words")
+    print_message("backup-words")
 }

@@ -9,8 +9,8 @@ use allod_api::{
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
-    insights::figures::number,
-    locale::time,
+    insights::figures::parse_number,
+    locale::timestamp_of,
 };
 use allod_protocol::model::refusal::Code;
 use clap::{Args, Subcommand};
@@ -19,13 +19,14 @@ use itertools::Itertools;
 use crate::{
     files,
     terminal::{
-        CliError, Consent, Done, PagingArgs, Row, Session,
-        forms::fit_cell,
-        notes::Notes,
+        CliError, CliResult, Consent, PagingArgs, Row, Session,
+        formatting::fit_cell,
+        help_notes::HelpNotes,
         row::{print_table, tabulate},
         screen::{
-            draw, json_or_say, lang, locale, note, note_more, print, print_lines, print_properties,
-            say, say_apart, translate, translate_those,
+            eprint_line, lang, locale, print, print_json_or_message, print_lines, print_message,
+            print_next_page_hint, print_paragraph, print_properties, render_table, translate,
+            translate_applicable,
         },
     },
 };
@@ -33,9 +34,9 @@ use crate::{
 commands! {
     #[command(visible_alias = "documents")]
     Bills(DocumentsArgs) => documents,
-        Notes::items::<DocumentJson>()
-            .or::<SavedFileJson>("save")
-            .or::<AcceptedDocumentsJson>("accept")
+        HelpNotes::items::<DocumentJson>()
+            .with_option::<SavedFileJson>("save")
+            .with_option::<AcceptedDocumentsJson>("accept")
             .example("allod bills --due");
 }
 
@@ -122,7 +123,7 @@ struct Values {
     direct_debit: Option<String>,
 }
 
-async fn documents(session: &Session, args: DocumentsArgs) -> Done {
+async fn documents(session: &Session, args: DocumentsArgs) -> CliResult {
     let Some(action) = args.action else {
         return list(session, &args).await;
     };
@@ -176,7 +177,7 @@ fn short_id(document: &str) -> &str {
     if is_fingerprint { &id[..ID_SHOWN] } else { id }
 }
 
-async fn list(session: &Session, args: &DocumentsArgs) -> Done {
+async fn list(session: &Session, args: &DocumentsArgs) -> CliResult {
     let request = ListDocuments::new()
         .company(args.company.as_ref())
         .q(args.search.as_ref())
@@ -187,17 +188,17 @@ async fn list(session: &Session, args: &DocumentsArgs) -> Done {
     } else {
         "documents-none"
     };
-    let mut pages = session.list(request, &args.page);
+    let mut pages = session.unpaged_listing(request, &args.page);
 
     let all = pages
-        .answer_or(if args.due {
+        .fetch_nonempty_or_end(if args.due {
             "documents-none-due"
         } else {
             other
         })
         .await?;
     print_table(&all, row)?;
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     let warned = all
         .iter()
         .find(|one| Worded::new(one, locale()).is_alarming());
@@ -213,7 +214,7 @@ async fn list(session: &Session, args: &DocumentsArgs) -> Done {
         ("documents-waiting-next", all.iter().any(|one| one.waiting)),
         ("documents-next", warned.is_none()),
     ];
-    print_lines(translate_those(&notes, &facts!(id)))
+    print_lines(translate_applicable(&notes, &facts!(id)))
 }
 
 fn row(one: &DocumentJson) -> Row {
@@ -224,8 +225,8 @@ fn row(one: &DocumentJson) -> Row {
             text
         }
     };
-    let day = |name: &str| marked(name, one.value(name).unwrap_or_default().to_owned());
-    let money = |amount| locale().money(number(amount), one.currency.as_text());
+    let day = |name: &str| marked(name, one.field_value(name).unwrap_or_default().to_owned());
+    let money = |amount| locale().money(parse_number(amount), one.currency.as_text());
 
     let paid = match (&one.payment, one.state) {
         (Some(payment), state) if state == BillState::Paid || one.is_guessed("paid_by") => {
@@ -257,7 +258,7 @@ fn row(one: &DocumentJson) -> Row {
     row! {
         "documents-label-id" => short_id(&one.document),
         "documents-label-date" => Some(day("date")).filter(|day| !day.is_empty())
-            .or_else(|| Some(locale().local_date(time(&one.received)?)?.to_string())),
+            .or_else(|| Some(locale().local_date(timestamp_of(&one.received)?)?.to_string())),
         "documents-label-what" => name,
         "documents-label-amount" => one.amount.as_deref().map(|amount| marked("amount", money(amount))),
         "documents-label-payable" => left.map(|left| marked("left", money(left))),
@@ -269,8 +270,8 @@ fn row(one: &DocumentJson) -> Row {
 }
 
 /// Prints one document, after the sentence that says what was done.
-async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -> Done {
-    let one = session.answer(call).await?;
+async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -> CliResult {
+    let one = session.call_or_print_json(call).await?;
     let one = Worded::new(&one, locale());
     let sentences = |ids: Vec<&str>| ids.into_iter().map(|id| one.text(id)).join(" ");
     if let Some(done) = done {
@@ -335,32 +336,32 @@ async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -
         )?;
     }
     if let Some(bill) = &one.part_of {
-        say_apart("documents-part-of")?;
-        say(msg!("documents-next", id = short_id(bill)))?;
+        print_paragraph("documents-part-of")?;
+        print_message(msg!("documents-next", id = short_id(bill)))?;
     }
     if let Some(other) = &one.maybe_part_of {
-        say_apart(msg!(
+        print_paragraph(msg!(
             "documents-join-next",
             id,
             other = short_id(&other.document)
         ))?;
     }
     if one.is_alarming() {
-        say_apart("documents-warning-advice")?;
-        say(msg!("documents-confirm-next", id))?;
+        print_paragraph("documents-warning-advice")?;
+        print_message(msg!("documents-confirm-next", id))?;
     }
     if one
         .guessed
         .iter()
         .any(|name| !["paid_by", "left"].contains(&name.as_str()))
     {
-        say(msg!("documents-correct-next", id))
+        print_message(msg!("documents-correct-next", id))
     } else {
         Ok(())
     }
 }
 
-async fn save(session: &Session, document: &str, to: &Path) -> Done {
+async fn save(session: &Session, document: &str, to: &Path) -> CliResult {
     let one = session.call(ShowDocument::new(id_of(document))).await?;
     let none = || {
         CliError::failed(
@@ -368,15 +369,16 @@ async fn save(session: &Session, document: &str, to: &Path) -> Done {
             msg!("documents-no-file", path = &one.document),
         )
     };
-    let bytes = files::save(session, one.original.as_ref().ok_or_else(none)?, to).await?;
+    let bytes =
+        files::download_stored_file(session, one.original.as_ref().ok_or_else(none)?, to).await?;
     let file = to.display().to_string();
-    json_or_say(
+    print_json_or_message(
         &SavedFileJson { file, bytes },
         msg!("documents-saved", file = to.display()),
     )
 }
 
-async fn correct(session: &Session, document: &str, values: Values) -> Done {
+async fn correct(session: &Session, document: &str, values: Values) -> CliResult {
     let Values {
         amount,
         payable,
@@ -413,14 +415,14 @@ async fn correct(session: &Session, document: &str, values: Values) -> Done {
     show(session, correction.to_call(), Some("documents-corrected")).await
 }
 
-async fn confirm(session: &Session, document: &str, undo: bool, consent: Consent) -> Done {
-    let consent = consent.or(undo);
+async fn confirm(session: &Session, document: &str, undo: bool, consent: Consent) -> CliResult {
+    let consent = consent.waived_if(undo);
     let one = session.call(ShowDocument::new(id_of(document))).await?;
-    if consent.is_asked() {
+    if consent.will_prompt() {
         let one = Worded::new(&one, locale());
         one.warning_ids()
             .chain([one.confirming_id()])
-            .for_each(|id| note(&one.text(id)));
+            .for_each(|id| eprint_line(&one.text(id)));
     }
 
     consent.confirm("documents-confirm-ask").await?;
@@ -437,15 +439,15 @@ async fn confirm(session: &Session, document: &str, undo: bool, consent: Consent
     .await
 }
 
-async fn accept(session: &Session, consent: Consent) -> Done {
+async fn accept(session: &Session, consent: Consent) -> CliResult {
     let mut waiting = session
         .call(ListDocuments::new().current(true))
         .await?
         .items;
     waiting.retain(|one| one.waiting);
     if !waiting.is_empty() {
-        if consent.is_asked() {
-            note(&draw(tabulate(&waiting, row)));
+        if consent.will_prompt() {
+            eprint_line(&render_table(tabulate(&waiting, row)));
         }
         consent.confirm("documents-accept-ask").await?;
     }
@@ -454,6 +456,8 @@ async fn accept(session: &Session, consent: Consent) -> Done {
         .iter()
         .flat_map(DocumentJson::waiting_ids)
         .collect_vec();
-    let answer = session.answer(AcceptDocuments::new(ids)).await?;
-    say(msg!("documents-accepted", count = answer.accepted))
+    let answer = session
+        .call_or_print_json(AcceptDocuments::new(ids))
+        .await?;
+    print_message(msg!("documents-accepted", count = answer.accepted))
 }

@@ -9,19 +9,20 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use crate::terminal::{
-    Consent, Done, Session, answers,
-    arguments::{ListingArgs, Since},
-    forms::name_things,
-    notes::Notes,
-    screen::{json_or_show, note_more, print, say, translate},
+    CliResult, Consent, Session,
+    arguments::{ListingArgs, SinceArg},
+    formatting::describe_selectors,
+    help_notes::HelpNotes,
+    response,
+    screen::{print, print_json_or_else, print_message, print_next_page_hint, translate},
 };
 
 commands! {
     Breach(BreachArgs) => breach,
-        Notes::json::<BreachToldJson>().example(
+        HelpNotes::json::<BreachToldJson>().example(
             "allod breach contact/me/email --since 7d --text 'Our mailing list was copied.'"
         );
-    Breaches(ListingArgs<Action>) => breaches, Notes::items::<BreachJson>();
+    Breaches(ListingArgs<Action>) => breaches, HelpNotes::items::<BreachJson>();
 }
 
 #[derive(Args)]
@@ -29,7 +30,7 @@ pub struct BreachArgs {
     #[arg(value_name = "SELECTOR", required = true)]
     selectors: Vec<String>,
     #[command(flatten)]
-    since: Since,
+    since: SinceArg,
     #[arg(long)]
     text: String,
     #[arg(long)]
@@ -38,41 +39,41 @@ pub struct BreachArgs {
     consent: Consent,
 }
 
-async fn breach(session: &Session, args: BreachArgs) -> Done {
-    let since = args.since.read()?;
+async fn breach(session: &Session, args: BreachArgs) -> CliResult {
+    let since = args.since.parse()?;
     let new_request = || ReportBreach::new(&args.selectors, &args.text).since(since);
     let consent = args
         .consent
-        .or(args.dry_run)
-        .required_by_node(session)
+        .waived_if(args.dry_run)
+        .require_node_and_obtainable(session)
         .await?;
 
-    if consent.is_asked() {
+    if consent.will_prompt() {
         let preview = send_report(session, new_request().dry_run(true)).await?;
-        let affected = answers::read::<BreachToldJson>(&preview)?.untold.len();
-        session.remark_missing();
+        let affected = response::parse::<BreachToldJson>(&preview)?.untold.len();
+        session.warn_of_missing_shards();
         consent
             .confirm(msg!("watching-ask", count = affected, text = &args.text))
             .await?;
     }
 
     let answer = send_report(session, new_request().dry_run(args.dry_run)).await?;
-    json_or_show(&answer, say_touched)?;
+    print_json_or_else(&answer, print_affected_customers)?;
     if args.dry_run {
         Ok(())
     } else {
-        session.fail_if_missing("watching-shards-missing")
+        session.require_all_shards("watching-shards-missing")
     }
 }
 
-async fn send_report(session: &Session, request: ReportBreach) -> Done<serde_json::Value> {
+async fn send_report(session: &Session, request: ReportBreach) -> CliResult<serde_json::Value> {
     // Notifying many customers takes as long as a large import.
-    session.json_within(request, IMPORT_DEADLINE).await
+    session.call_raw_within(request, IMPORT_DEADLINE).await
 }
 
-fn say_touched(report: BreachToldJson) -> Done {
+fn print_affected_customers(report: BreachToldJson) -> CliResult {
     let count = report.told.len() + report.untold.len();
-    say(msg!("watching-touched", count))?;
+    print_message(msg!("watching-touched", count))?;
 
     let mut delivered = Vec::new();
     let mut queued = Vec::new();
@@ -90,10 +91,10 @@ fn say_touched(report: BreachToldJson) -> Done {
         ("watching-untold", report.untold),
     ] {
         if !peers.is_empty() {
-            say(msg!(id, peers = peers.join(", ")))?;
+            print_message(msg!(id, peers = peers.join(", ")))?;
         }
     }
-    say("watching-authority")
+    print_message("watching-authority")
 }
 
 #[derive(Subcommand)]
@@ -101,32 +102,34 @@ pub enum Action {
     Done { id: String },
 }
 
-async fn breaches(session: &Session, args: ListingArgs<Action>) -> Done {
+async fn breaches(session: &Session, args: ListingArgs<Action>) -> CliResult {
     if let Some(Action::Done { id }) = args.action {
-        return session.order(CloseBreach { id }, "watching-done").await;
+        return session
+            .call_and_report(CloseBreach { id }, "watching-done")
+            .await;
     }
 
-    let mut pages = session.list(ListBreaches::new(), &args.page);
-    for breach in pages.answer_or("watching-none").await? {
-        show(&breach)?;
+    let mut pages = session.unpaged_listing(ListBreaches::new(), &args.page);
+    for breach in pages.fetch_nonempty_or_end("watching-none").await? {
+        print_breach(&breach)?;
     }
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
-fn show(breach: &BreachJson) -> Done {
+fn print_breach(breach: &BreachJson) -> CliResult {
     let facts = facts!(
         peer = &breach.peer,
         name = for_shell(&breach.peer),
         text = &breach.text,
         when = breach.at,
         day = breach.since,
-        things = name_things(&breach.selectors),
+        things = describe_selectors(&breach.selectors),
         loans = breach.grants.join(", "),
-        line = revoke_line(&breach.peer, &breach.still_lent),
+        line = revoke_command(&breach.peer, &breach.still_lent),
         id = &breach.breach
     );
-    say(msg!("watching-reported", ..facts))?;
+    print_message(msg!("watching-reported", ..facts))?;
 
     let advice = breach
         .advice
@@ -152,7 +155,7 @@ fn show(breach: &BreachJson) -> Done {
 }
 
 /// The command line that revokes these selectors from a peer, under whichever grants it has them.
-pub fn revoke_line(peer: &str, selectors: &[String]) -> String {
+pub fn revoke_command(peer: &str, selectors: &[String]) -> String {
     let mut command = format!("allod take-back {}", for_shell(peer));
     for selector in selectors {
         command.push(' ');

@@ -9,13 +9,13 @@ mod offer;
 
 use allod_api::{ChoiceJson, ComparedJson, WishJson, WishSentJson};
 
-use crate::terminal::{arguments::ActionArgs, notes::Notes};
+use crate::terminal::{arguments::ActionArgs, help_notes::HelpNotes};
 
 commands! {
     Intent(ActionArgs<intent::Action>) => intent::intent,
-        Notes::json::<WishJson>()
-            .or::<WishSentJson>("send")
+        HelpNotes::json::<WishJson>()
+            .with_option::<WishSentJson>("send")
             .example("allod intent add 'Cheaper electricity' --category energy --area FR");
     Offer(offer::OfferArgs) => offer::offer,
-        Notes::items::<ComparedJson>().or::<ChoiceJson>("accept");
+        HelpNotes::items::<ComparedJson>().with_option::<ChoiceJson>("accept");
 }

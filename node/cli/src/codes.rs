@@ -3,25 +3,26 @@
 use std::path::PathBuf;
 
 use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReplaceCodes, ShowDomain, Text};
-use allod_protocol::model::{id::some_of, refusal::Refusal};
+use allod_protocol::model::{id::join_first_ids, refusal::Refusal};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 use serde_json::Value;
 
 use crate::{
-    pairing::{RequestArgs, pictures::Pictures},
+    pairing::{PlannedAskArgs, qr_output::QrOutput},
     review,
     terminal::{
-        CliError, Consent, Done, PagingArgs, Row, Session, answers,
-        forms::{fit_cell, safe_text, short_form, utc_day},
-        notes::Notes,
-        screen::{end_if_json, is_json, purpose_name, say, term, translate},
+        CliError, CliResult, Consent, PagingArgs, Row, Session,
+        formatting::{fit_cell, format_utc_day, safe_text, short_id},
+        help_notes::HelpNotes,
+        response,
+        screen::{end_if_json, is_json, print_message, purpose_name, translate, translate_term},
     },
 };
 
 commands! {
     Code(CodeArgs) => code,
-        Notes::items::<CodeJson>()
+        HelpNotes::items::<CodeJson>()
             .example("allod code add --ask contact/me/email --purpose delivery --png code.png");
 }
 
@@ -41,7 +42,7 @@ pub struct CodeArgs {
 enum Action {
     Add {
         #[command(flatten)]
-        request: Box<RequestArgs>,
+        request: Box<PlannedAskArgs>,
         #[arg(long, value_name = "MULTIADDR")]
         front: Vec<String>,
         #[arg(long, value_name = "URL")]
@@ -59,12 +60,12 @@ enum Action {
     },
 }
 
-async fn code(session: &Session, args: CodeArgs) -> Done {
-    run(session, args).await?;
-    review::show_codes(&review::to_mention(session).await)
+async fn code(session: &Session, args: CodeArgs) -> CliResult {
+    run_action(session, args).await?;
+    review::print_pending_codes(&review::fetch_pending(session).await)
 }
 
-async fn run(session: &Session, args: CodeArgs) -> Done {
+async fn run_action(session: &Session, args: CodeArgs) -> CliResult {
     let answer = match &args.action {
         Some(Action::Add {
             request,
@@ -72,33 +73,35 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
             app,
         }) => {
             let request = AddCode::new()
-                .ask(request.json()?)
+                .ask(request.to_planned_ask()?)
                 .front(front)
                 .app(app.clone());
-            session.json(request).await?
+            session.call_raw(request).await?
         }
-        Some(Action::Show { code }) => named(session, Some(code)).await?,
+        Some(Action::Show { code }) => find_code(session, Some(code)).await?,
         Some(Action::Remove { code }) => {
-            return session.order(RemoveCode::new(code), "code-removed").await;
+            return session
+                .call_and_report(RemoveCode::new(code), "code-removed")
+                .await;
         }
         Some(Action::Replace { consent }) => return replace(session, consent).await,
-        None if args.png.is_some() || args.svg.is_some() => named(session, None).await?,
+        None if args.png.is_some() || args.svg.is_some() => find_code(session, None).await?,
         None => return list(session, &args.page).await,
     };
     show_code(session, &answer, &args).await
 }
 
 /// Prints a code as text and as a QR code, and says from where it works.
-async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> Done {
-    let code: CodeJson = answers::read(answer)?;
-    let text = safe_text(code.drawn());
-    let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
+async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliResult {
+    let code: CodeJson = response::parse(answer)?;
+    let text = safe_text(code.qr_text());
+    let pictures = QrOutput::create(&text, args.png.as_deref(), args.svg.as_deref())?;
     end_if_json(answer)?;
 
     // A code that a restore has disabled gets no instructions.
-    let review = review::to_mention(session).await;
+    let review = review::fetch_pending(session).await;
     if review.codes.iter().any(|disabled| disabled.code == code.id) {
-        return pictures.show(format!("{text}\n"), "code-too-small");
+        return pictures.print(format!("{text}\n"), "code-too-small");
     }
 
     let mut lines = vec![
@@ -108,18 +111,18 @@ async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> Done {
     if let Some(risk) = &code.risk {
         lines.push(translate(format!("code-risk-{risk}")));
     }
-    if let Some(id) = code.phones_message() {
+    if let Some(id) = code.phones_message_id() {
         lines.push(translate(id));
     }
 
     let caption = format!("{text}\n\n{}\n", lines.join("\n"));
-    pictures.show(caption, "code-too-small")
+    pictures.print(caption, "code-too-small")
 }
 
-async fn list(session: &Session, page: &PagingArgs) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> CliResult {
     session
-        .list(ListCodes::new(), page)
-        .show("code-none", row)
+        .unpaged_listing(ListCodes::new(), page)
+        .print("code-none", code_row)
         .await?;
     if is_json() {
         return Ok(());
@@ -130,34 +133,34 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
 }
 
 /// Says that phones can no longer use these codes, unless there are none.
-pub(crate) fn warn_of_dead_codes<'a>(codes: impl IntoIterator<Item = &'a CodeJson>) -> Done {
+pub(crate) fn warn_of_dead_codes<'a>(codes: impl IntoIterator<Item = &'a CodeJson>) -> CliResult {
     let ids = codes
         .into_iter()
-        .map(|code| short_form(&code.id))
+        .map(|code| short_id(&code.id))
         .collect_vec();
     if ids.is_empty() {
         return Ok(());
     }
-    say(msg!(
+    print_message(msg!(
         "code-dead-listed",
         codes = ids.join(", "),
         count = ids.len()
     ))
 }
 
-async fn replace(session: &Session, consent: &Consent) -> Done {
+async fn replace(session: &Session, consent: &Consent) -> CliResult {
     consent.confirm("code-replace-ask").await?;
-    let codes = session.answer(ReplaceCodes::new()).await?.items;
+    let codes = session.call_or_print_json(ReplaceCodes::new()).await?.items;
     for code in &codes {
         let Some(old) = &code.replaces else { continue };
-        say(msg!(
+        print_message(msg!(
             "code-replaces",
-            new = short_form(&code.id),
-            old = short_form(old)
+            new = short_id(&code.id),
+            old = short_id(old)
         ))?;
     }
 
-    say(if codes.is_empty() {
+    print_message(if codes.is_empty() {
         "code-replaced-none"
     } else {
         "code-replaced"
@@ -167,28 +170,28 @@ async fn replace(session: &Session, consent: &Consent) -> Done {
     let Ok(own) = session.call(ShowDomain::new().unchecked(true)).await else {
         return Ok(());
     };
-    say(msg!("code-replaced-publish", site = &own.domain))
+    print_message(msg!("code-replaced-publish", site = &own.domain))
 }
 
 /// Finds the code whose id has this prefix. Without a prefix, there must be only one code.
-async fn named(session: &Session, beginning: Option<&str>) -> Done<Value> {
+async fn find_code(session: &Session, beginning: Option<&str>) -> CliResult<Value> {
     let mut codes = session.call(ListCodes::new()).await?.items;
     codes.retain(|code| code.id.starts_with(beginning.unwrap_or_default()));
-    let fits = some_of(codes.iter().map(|code| code.id.clone()));
+    let fits = join_first_ids(codes.iter().map(|code| code.id.clone()));
 
     match (&codes[..], beginning.map(str::to_owned)) {
-        ([code], _) => answers::to_json(code),
+        ([code], _) => response::to_json(code),
         ([], Some(id)) => Err(Refusal::NoSuchCode { id }.into()),
         (_, Some(beginning)) => Err(Refusal::Ambiguous { beginning, fits }.into()),
         ([], None) => Err(CliError::usage("code-none-to-draw")),
         ([newest, ..], None) => Err(CliError::usage(msg!(
             "code-which",
-            id = short_form(&newest.id)
+            id = short_id(&newest.id)
         ))),
     }
 }
 
-fn row(code: &CodeJson) -> Row {
+fn code_row(code: &CodeJson) -> Row {
     let mut asked = Vec::new();
     if let Some(ask) = &code.ask {
         asked.extend(ask.selectors.iter().map(safe_text));
@@ -197,14 +200,14 @@ fn row(code: &CodeJson) -> Row {
         }
     }
 
-    let mut reach = term("code-from", &code.reach);
+    let mut reach = translate_term("code-from", &code.reach);
     if let Some(risk) = &code.risk {
-        reach = format!("{reach}, {}", term("code-only", risk.as_str()));
+        reach = format!("{reach}, {}", translate_term("code-only", risk.as_str()));
     }
 
     row! {
-        "code-column-id" => short_form(&code.id),
-        "column-since" => utc_day(&code.made),
+        "code-column-id" => short_id(&code.id),
+        "column-since" => format_utc_day(&code.made),
         "code-column-asks" => fit_cell(&asked.join(", ")),
         "column-purpose" => code.ask.as_ref().map(|ask| purpose_name(ask.purpose.as_text())),
         "code-column-reach" => reach,

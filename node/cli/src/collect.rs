@@ -7,19 +7,19 @@ use allod_api::{AddFolder, CollectedJson, ListFolders, RemoveFolder, RetryFile};
 use clap::Subcommand;
 
 use crate::{
-    files::absolute,
+    files::absolute_path,
     terminal::{
-        Done, PagingArgs, Session,
+        CliResult, PagingArgs, Session,
         arguments::ActionArgs,
-        notes::Notes,
+        help_notes::HelpNotes,
         row::print_table,
-        screen::{note_more, say},
+        screen::{print_message, print_next_page_hint},
     },
 };
 
 commands! {
     Collect(ActionArgs<Action>) => collect,
-        Notes::items::<CollectedJson>().example("allod collect add ~/Downloads");
+        HelpNotes::items::<CollectedJson>().example("allod collect add ~/Downloads");
 }
 
 #[derive(Subcommand)]
@@ -30,36 +30,36 @@ pub enum Action {
     Retry { file: PathBuf },
 }
 
-async fn collect(session: &Session, args: ActionArgs<Action>) -> Done {
+async fn collect(session: &Session, args: ActionArgs<Action>) -> CliResult {
     let action = args
         .action
         .unwrap_or_else(|| Action::List(PagingArgs::default()));
     match action {
         Action::List(page) => list(session, &page).await,
         Action::Add { folder } => {
-            let folder = absolute(&folder)?;
+            let folder = absolute_path(&folder)?;
             session
-                .order(AddFolder::new(&folder), msg!("collect-added", folder))
+                .call_and_report(AddFolder::new(&folder), msg!("collect-added", folder))
                 .await
         }
         Action::Remove { folder } => {
-            let folder = absolute(&folder)?;
+            let folder = absolute_path(&folder)?;
             session
-                .order(RemoveFolder::new(&folder), msg!("collect-removed", folder))
+                .call_and_report(RemoveFolder::new(&folder), msg!("collect-removed", folder))
                 .await
         }
         Action::Retry { file } => {
-            let file = absolute(&file)?;
+            let file = absolute_path(&file)?;
             session
-                .order(RetryFile::new(&file), msg!("collect-retried", file))
+                .call_and_report(RetryFile::new(&file), msg!("collect-retried", file))
                 .await
         }
     }
 }
 
-async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let mut pages = session.list(ListFolders::new(), page);
-    let folders = pages.answer_or("collect-none").await?;
+async fn list(session: &Session, page: &PagingArgs) -> CliResult {
+    let mut pages = session.unpaged_listing(ListFolders::new(), page);
+    let folders = pages.fetch_nonempty_or_end("collect-none").await?;
     print_table(&folders, |folder| {
         row! {
             "collect-folder" => folder.folder,
@@ -70,7 +70,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
 
     for folder in &folders {
         if !folder.readable {
-            say(msg!("collect-unreadable", folder = &folder.folder))?;
+            print_message(msg!("collect-unreadable", folder = &folder.folder))?;
         }
         for waiting in &folder.waiting {
             let is_given_up = waiting.why.is_given_up();
@@ -78,16 +78,16 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
                 Some(inside) if is_given_up => format!("{} ({inside})", waiting.file),
                 _ => waiting.file.clone(),
             };
-            say(msg!(waiting.why.message(), file = name))?;
+            print_message(msg!(waiting.why.message_id(), file = name))?;
             let advice = if is_given_up {
                 "collect-again"
             } else {
                 "collect-by-hand"
             };
-            say(msg!(advice, file = &waiting.file))?;
+            print_message(msg!(advice, file = &waiting.file))?;
         }
     }
 
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }

@@ -8,16 +8,16 @@ use allod_api::{
     DiscoverCompanies, ID_PREFIX, KnownBy, ListCompanies, ListCorrections, ListImports,
     MergeCompany, NoteCompany, RemoveCompany, RenameCompany, Request, ResetCompany,
     SearchDirectory, ShowCompany, Text, UndoCorrection, Unsubscribe, UnsubscribeJson,
-    UnsubscribeState, UpdateDirectory, Who, things,
+    UnsubscribeState, UpdateDirectory, Who, data_categories,
 };
 use allod_client::imports::{
-    files::{Content, last_part},
+    files::{Content, file_name_of},
     survey::send_survey,
 };
 use allod_core::failure::Failure;
 use allod_formats::import::mail::Survey;
 use allod_messages::{
-    corrections::{category_name, consequences, sentence},
+    corrections::{category_name, correction_message, merge_consequences},
     plain,
 };
 use allod_platform::file::canonical;
@@ -27,26 +27,27 @@ use itertools::Itertools;
 
 use crate::{
     imports::queue::FileQueue,
-    peers::shown::unproven_of,
+    peers::descriptions::fetch_identity_description,
     terminal::{
-        CliError, Consent, Done, Explained, PagingArgs, Row, Session, answers,
+        CliError, CliResult, Consent, ExplainError, PagingArgs, Row, Session,
         error::AtPath,
-        forms::{name_thing, short_form, utc_day},
-        notes::Notes,
+        formatting::{describe_selector, format_utc_day, short_id},
+        help_notes::HelpNotes,
+        response,
         row::print_table,
         screen::{
-            end_if_json, json_or, labelled, locale, note, notice, print, print_properties, say,
-            translate,
+            end_if_json, eprint_line, eprint_message, labelled, locale, parse_or_print_json, print,
+            print_message, print_properties, translate,
         },
     },
 };
 
 commands! {
     Companies(CompaniesArgs) => companies,
-        Notes::items::<CompanyJson>()
-            .or::<DirectoryJson>("find, update")
-            .or::<CorrectionJson>("corrections, undo")
-            .or::<UnsubscribeJson>("unsubscribe")
+        HelpNotes::items::<CompanyJson>()
+            .with_option::<DirectoryJson>("find, update")
+            .with_option::<CorrectionJson>("corrections, undo")
+            .with_option::<UnsubscribeJson>("unsubscribe")
             .example("allod companies note 'Corner Shop' address");
 }
 
@@ -134,7 +135,7 @@ enum Action {
     },
 }
 
-async fn companies(session: &Session, args: CompaniesArgs) -> Done {
+async fn companies(session: &Session, args: CompaniesArgs) -> CliResult {
     let Some(action) = args.action else {
         let empty = if args.has.is_some() {
             "companies-nobody-has"
@@ -142,8 +143,8 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
             "companies-none"
         };
         return session
-            .list(ListCompanies::new().has(args.has), &args.page)
-            .show(empty, row)
+            .unpaged_listing(ListCompanies::new().has(args.has), &args.page)
+            .print(empty, row)
             .await;
     };
 
@@ -153,8 +154,8 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
         Action::Discover { file } => return discover(session, &file).await,
         Action::Unsubscribe { who, consent } => return unsubscribe(session, &who, consent).await,
         Action::Remove { who } => {
-            let removed = session.answer(RemoveCompany::new(who)).await?;
-            say(msg!("companies-removed", name = removed.who.company))?;
+            let removed = session.call_or_print_json(RemoveCompany::new(who)).await?;
+            print_message(msg!("companies-removed", name = removed.who.company))?;
             return say_how_to_undo(
                 removed
                     .corrections
@@ -185,12 +186,12 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
             .await;
         }
         Action::Corrections => {
-            let pages = session.list(ListCorrections::new(), &args.page);
-            return pages.show("corrections-none", correction_row).await;
+            let pages = session.unpaged_listing(ListCorrections::new(), &args.page);
+            return pages.print("corrections-none", correction_row).await;
         }
         Action::Undo { id } => {
             return session
-                .order(
+                .call_and_report(
                     UndoCorrection { id },
                     msg!("corrections-undone", count = 1_u64),
                 )
@@ -203,7 +204,9 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
             Some("companies-merged"),
         ),
         Action::Reset { who } => {
-            return session.order(ResetCompany { who }, "companies-apart").await;
+            return session
+                .call_and_report(ResetCompany { who }, "companies-apart")
+                .await;
         }
         Action::Show { who } => (ShowCompany::new(who).to_call(), None),
         Action::Add {
@@ -231,19 +234,19 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
             Some("companies-noted"),
         ),
     };
-    let company = session.answer(request).await?;
+    let company = session.call_or_print_json(request).await?;
     let who = &company.who;
     let facts = facts!(name = &who.company, who = &who.handle);
     if let Some(done) = done {
-        say(msg!(done, ..facts))?;
+        print_message(msg!(done, ..facts))?;
     }
 
     show(&company)?;
     if let Some(other) = company.namesakes.first() {
-        say(msg!("companies-namesake", other, ..facts))?;
+        print_message(msg!("companies-namesake", other, ..facts))?;
     }
     if who.needs_country {
-        say(msg!("companies-next-country", ..facts))?;
+        print_message(msg!("companies-next-country", ..facts))?;
     }
 
     let next = if who.peer.is_some() || who.is_confirmed() {
@@ -251,7 +254,7 @@ async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     } else {
         how_to_address(who)
     };
-    say(msg!(next, claims = who.claimed_by(), ..facts))
+    print_message(msg!(next, claims = who.claimed_by(), ..facts))
 }
 
 /// Corrects a company, and prints its newest `count` corrections. A peer is renamed without one.
@@ -259,8 +262,8 @@ async fn correct(
     session: &Session,
     request: impl Request<Answer = CompanyJson>,
     count: usize,
-) -> Done {
-    let company = session.answer(request).await?;
+) -> CliResult {
+    let company = session.call_or_print_json(request).await?;
     if !company.who.id.starts_with(ID_PREFIX) {
         return show(&company);
     }
@@ -271,20 +274,20 @@ async fn correct(
     Ok(())
 }
 
-fn say_how_to_undo(correction: Option<&CorrectionJson>) -> Done {
+fn say_how_to_undo(correction: Option<&CorrectionJson>) -> CliResult {
     correction.map_or(Ok(()), |one| {
-        say(msg!("corrections-next-undo", id = &one.correction))
+        print_message(msg!("corrections-next-undo", id = &one.correction))
     })
 }
 
 fn correction_text(correction: &CorrectionJson) -> String {
-    plain(&locale().text(sentence(locale(), correction)))
+    plain(&locale().text(correction_message(locale(), correction)))
 }
 
 fn correction_row(correction: &CorrectionJson) -> Row {
     row! {
         "corrections-id" => correction.correction,
-        "corrections-day" => utc_day(&correction.at),
+        "corrections-day" => format_utc_day(&correction.at),
         "corrections-what" => correction_text(correction),
     }
 }
@@ -293,9 +296,9 @@ fn correction_row(correction: &CorrectionJson) -> Row {
 pub fn say_how_to_address(who: &Who) {
     let facts = facts!(name = &who.company, who = who.letter_handle());
     if who.needs_country {
-        notice(msg!("companies-next-country", ..facts));
+        eprint_message(msg!("companies-next-country", ..facts));
     }
-    notice(msg!(
+    eprint_message(msg!(
         how_to_address(who),
         claims = who.claimed_by(),
         ..facts
@@ -317,21 +320,26 @@ async fn confirm_merge(
     who: &str,
     into: &str,
     consent: Consent,
-) -> Done<MergeCompany> {
+) -> CliResult<MergeCompany> {
     let who = session.call(ShowCompany::new(who).all(true)).await?;
     let into = session.call(ShowCompany::new(into).all(true)).await?;
     let request = MergeCompany::new(&who.who.id, &into.who.id).dry_run(true);
     let merged = session.call(&request).await?;
-    if consent.has_reader() {
+    if consent.has_human_reader() {
         for one in [&who, &into] {
             let known = [evidence(one)].into_iter().chain(senders(one)).join(", ");
-            note(&format!("  {} ({known})", plain(&one.who.company)));
+            eprint_line(&format!("  {} ({known})", plain(&one.who.company)));
         }
-        consequences(&merged.who).into_iter().for_each(notice);
+        merge_consequences(&merged.who)
+            .into_iter()
+            .for_each(eprint_message);
         for peer in &merged.peers {
-            note(&labelled(plain(peer), unproven_of(session, peer).await));
+            eprint_line(&labelled(
+                plain(peer),
+                fetch_identity_description(session, peer).await,
+            ));
         }
-        notice(msg!("companies-merge-undo", who = &merged.who.handle));
+        eprint_message(msg!("companies-merge-undo", who = &merged.who.handle));
     }
 
     consent.confirm("companies-merge-ask").await?;
@@ -339,35 +347,37 @@ async fn confirm_merge(
 }
 
 /// Names the sites that would be called, asks, and calls exactly those.
-async fn unsubscribe(session: &Session, who: &str, consent: Consent) -> Done {
-    let mut answer = session.json(Unsubscribe::new(who).dry_run(true)).await?;
-    let offer: UnsubscribeJson = answers::read(&answer)?;
+async fn unsubscribe(session: &Session, who: &str, consent: Consent) -> CliResult {
+    let mut answer = session
+        .call_raw(Unsubscribe::new(who).dry_run(true))
+        .await?;
+    let offer: UnsubscribeJson = response::parse(&answer)?;
     let facts = facts!(name = &offer.company, who);
     if offer.state == UnsubscribeState::Offered {
-        if consent.has_reader() {
+        if consent.has_human_reader() {
             for list in &offer.lists {
-                notice(msg!(
+                eprint_message(msg!(
                     "unsubscribe-list",
                     sender = &list.sender,
                     host = &list.host
                 ));
             }
-            notice("unsubscribe-learns");
+            eprint_message("unsubscribe-learns");
         }
 
         consent.confirm(msg!("unsubscribe-ask", ..facts)).await?;
         let hosts = offer.lists.iter().map(|list| &list.host).collect_vec();
         answer = session
-            .json(Unsubscribe::new(&offer.id).hosts(hosts))
+            .call_raw(Unsubscribe::new(&offer.id).hosts(hosts))
             .await?;
     }
 
-    match json_or::<UnsubscribeJson>(&answer)?.state {
-        UnsubscribeState::Unsubscribed => say(msg!("unsubscribe-done", ..facts)),
-        UnsubscribeState::Offered => say(msg!("unsubscribe-changed", ..facts)),
+    match parse_or_print_json::<UnsubscribeJson>(&answer)?.state {
+        UnsubscribeState::Unsubscribed => print_message(msg!("unsubscribe-done", ..facts)),
+        UnsubscribeState::Offered => print_message(msg!("unsubscribe-changed", ..facts)),
         UnsubscribeState::NotOffered => {
-            say(msg!("unsubscribe-not-offered", ..facts))?;
-            say(msg!("unsubscribe-next-object", ..facts))
+            print_message(msg!("unsubscribe-not-offered", ..facts))?;
+            print_message(msg!("unsubscribe-next-object", ..facts))
         }
     }
 }
@@ -394,16 +404,16 @@ fn row(company: &CompanyJson) -> Row {
                 .iter()
                 .filter(|hold| hold.sure == sure)
                 .map(|hold| match &hold.what {
-                    what if things::known().any(|known| known == what) => {
+                    what if data_categories::category_names().any(|known| known == what) => {
                         translate(format!("companies-your-{what}"))
                     }
-                    what => plain(&name_thing(what)),
+                    what => plain(&describe_selector(what)),
                 });
         names.join(", ")
     };
     let name = match &company.who {
         who if who.handle == who.company => plain(&who.company),
-        who => format!("{} ({})", plain(&who.company), short_form(&who.handle)),
+        who => format!("{} ({})", plain(&who.company), short_id(&who.handle)),
     };
 
     row! {
@@ -411,8 +421,8 @@ fn row(company: &CompanyJson) -> Row {
         "companies-has" => holds(true),
         "companies-may-have" => holds(false),
         "companies-known-by" => evidence(company),
-        "companies-first" => utc_day(&company.first),
-        "companies-last" => utc_day(&company.last),
+        "companies-first" => format_utc_day(&company.first),
+        "companies-last" => format_utc_day(&company.last),
     }
 }
 
@@ -424,7 +434,7 @@ fn one_line(text: &Option<String>) -> String {
     text.as_text().replace('\n', ", ")
 }
 
-fn show(company: &CompanyJson) -> Done {
+fn show(company: &CompanyJson) -> CliResult {
     let who = &company.who;
 
     let mut lines = row(company);
@@ -456,16 +466,16 @@ fn show(company: &CompanyJson) -> Done {
     print_properties(&lines)
 }
 
-async fn find(session: &Session, text: &str) -> Done {
-    let answer = session.json(SearchDirectory::new().q(text)).await?;
-    let list: DirectoryJson = answers::read(&answer)?;
+async fn find(session: &Session, text: &str) -> CliResult {
+    let answer = session.call_raw(SearchDirectory::new().q(text)).await?;
+    let list: DirectoryJson = response::parse(&answer)?;
     if list.companies == 0 {
         return Err(CliError::failed(Code::NotFound, "companies-no-list"));
     }
 
     end_if_json(&answer)?;
     let Some(first) = list.items.first() else {
-        return say(msg!("companies-not-listed", name = text));
+        return print_message(msg!("companies-not-listed", name = text));
     };
 
     print_table(&list.items, |listed| {
@@ -478,15 +488,15 @@ async fn find(session: &Session, text: &str) -> Done {
     })?;
 
     if list.found > list.items.len() {
-        say(msg!(
+        print_message(msg!(
             "import-and-more",
             count = list.found - list.items.len()
         ))?;
     }
-    say(msg!("companies-next-add", name = &first.company))
+    print_message(msg!("companies-next-add", name = &first.company))
 }
 
-async fn update(session: &Session, mut from: Option<String>) -> Done {
+async fn update(session: &Session, mut from: Option<String>) -> CliResult {
     if let Some(file) = from
         .as_deref()
         .filter(|from| !from.contains("://") && *from != CNIL)
@@ -495,43 +505,45 @@ async fn update(session: &Session, mut from: Option<String>) -> Done {
         from = Some(canonical(file).at_path(file)?.display().to_string());
     }
 
-    let list = session.answer(UpdateDirectory { from }).await?;
-    say(msg!(
+    let list = session.call_or_print_json(UpdateDirectory { from }).await?;
+    print_message(msg!(
         "companies-updated",
         count = list.companies,
-        day = utc_day(&list.date)
+        day = format_utc_day(&list.date)
     ))
 }
 
-async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
+async fn discover(session: &Session, paths: &[PathBuf]) -> CliResult {
     let mut survey = Survey::default();
     // Fail on a stopped or locked node before reading gigabytes of mail.
-    session.json(ListImports::new().limit(1)).await?;
+    session.call_raw(ListImports::new().limit(1)).await?;
     for path in paths {
         std::fs::metadata(path).at_path(path)?;
     }
 
-    let mut files = FileQueue::behind(paths);
+    let mut files = FileQueue::new(paths);
     while let Some(file) = files.next().await? {
         match file.content {
             Content::Mail(mail) => survey.add(mail),
-            Content::Stopped(why) => return Err(Failure::stopped(why, &file.name).into()),
+            Content::Stopped(why) => {
+                return Err(Failure::from_stopped_reader(why, &file.name).into());
+            }
             _ if file.is_named => return Err(no_mail(&file.name)),
             _ => {}
         }
     }
 
-    if let Some(name) = paths.first().map(|path| last_part(path)) {
+    if let Some(name) = paths.first().map(|path| file_name_of(path)) {
         if survey.mails == 0 {
             return Err(no_mail(&name));
         }
         send_survey(&session.client, &name, &survey, None, false)
             .await
-            .explained(session)?;
+            .explain_error(session)?;
     }
 
-    let mut answer = session.json(DiscoverCompanies::new()).await?;
-    let all: Vec<CompanyJson> = answers::items(&answer)?;
+    let mut answer = session.call_raw(DiscoverCompanies::new()).await?;
+    let all: Vec<CompanyJson> = response::parse_items(&answer)?;
     let count = all.len();
     let new = all
         .into_iter()
@@ -542,13 +554,13 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     end_if_json(&answer)?;
     print_table(&new, row)?;
     if survey.mails > 0 {
-        say(msg!("companies-mail-read", count = survey.mails))?;
+        print_message(msg!("companies-mail-read", count = survey.mails))?;
     }
     if count > 0 {
-        say(msg!("companies-discovered", count, new = new.len()))?;
+        print_message(msg!("companies-discovered", count, new = new.len()))?;
     }
 
-    say(if count == 0 {
+    print_message(if count == 0 {
         "companies-none"
     } else {
         "companies-next-list"

@@ -13,30 +13,31 @@ use allod_api::{
 };
 use allod_messages::{
     customers::{labels, recorded_name},
-    plain, things,
+    fields, plain,
 };
 use allod_protocol::{model::market::ComputedAnswer, step::command::PeerState};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use crate::{
-    files::absolute,
+    files::absolute_path,
     terminal::{
-        Done, PagingArgs, Row, Session, answers,
+        CliResult, PagingArgs, Row, Session,
         arguments::ListingArgs,
         error::AtPath,
-        forms::{short_form, typed_purpose, utc_day},
-        new_file::{ExistingFile, NewFile},
-        notes::Notes,
-        screen::{json_or_say, lang, locale, purpose_name, translate},
+        formatting::{format_utc_day, parse_purpose, short_id},
+        help_notes::HelpNotes,
+        new_file::{IfExists, NewFile},
+        response,
+        screen::{lang, locale, print_json_or_message, purpose_name, translate},
     },
 };
 
 commands! {
     Customers(CustomersArgs) => customers,
-        Notes::items::<ListedCustomerJson>().or::<WrittenFileJson>("--csv");
+        HelpNotes::items::<ListedCustomerJson>().with_option::<WrittenFileJson>("--csv");
     Downloads(ListingArgs<Action>) => downloads,
-        Notes::items::<DownloadJson>().example("allod downloads gone d-27znhewh");
+        HelpNotes::items::<DownloadJson>().example("allod downloads gone d-27znhewh");
 }
 
 #[derive(Args)]
@@ -51,12 +52,12 @@ pub struct CustomersArgs {
     page: PagingArgs,
 }
 
-async fn customers(session: &Session, args: CustomersArgs) -> Done {
+async fn customers(session: &Session, args: CustomersArgs) -> CliResult {
     let search = args.search;
-    let purpose = args.purpose.as_deref().map(typed_purpose).transpose()?;
+    let purpose = args.purpose.as_deref().map(parse_purpose).transpose()?;
     let purpose = purpose.map(|purpose| purpose.to_string());
     if let Some(destination) = &args.csv {
-        return write(session, destination, search, purpose).await;
+        return download_csv(session, destination, search, purpose).await;
     }
 
     let empty_id = match (&search, &purpose) {
@@ -65,19 +66,22 @@ async fn customers(session: &Session, args: CustomersArgs) -> Done {
         (_, Some(_)) => "customers-empty-purpose",
     };
     let request = ListCustomers::new().search(search).purpose(purpose);
-    session.pages(request, &args.page).show(empty_id, row).await
+    session
+        .paged_listing(request, &args.page)
+        .print(empty_id, customer_row)
+        .await
 }
 
 /// Downloads the customers to a CSV file. With a purpose it includes the values lent for that.
-async fn write(
+async fn download_csv(
     session: &Session,
     destination: &Path,
     search: Option<String>,
     purpose: Option<String>,
-) -> Done {
+) -> CliResult {
     // The file is created first, so that no customer is notified of a download that can't be saved.
-    let mut file = NewFile::begin(destination, ExistingFile::Kept)?;
-    let name = absolute(destination)?;
+    let mut file = NewFile::create(destination, IfExists::Fail)?;
+    let name = absolute_path(destination)?;
     let done = if purpose.is_some() {
         "downloads-written-values"
     } else {
@@ -94,7 +98,7 @@ async fn write(
     file.write_all(csv.as_bytes()).at_path(destination)?;
     file.finish()?;
 
-    let mut answer = answers::to_json(&recorded)?;
+    let mut answer = response::to_json(&recorded)?;
     let missing = session.client.missing().all();
     if !missing.is_empty() {
         answer["missing"] = missing.into();
@@ -104,10 +108,10 @@ async fn write(
         .split([',', ';', '\r', '\n'])
         .any(has_leading_zero_or_plus)
     {
-        crate::terminal::screen::notice("downloads-zeros");
+        crate::terminal::screen::eprint_message("downloads-zeros");
     }
 
-    json_or_say(
+    print_json_or_message(
         &answer,
         msg!(done, count = recorded.rows, file = destination.display()),
     )
@@ -122,7 +126,7 @@ fn has_leading_zero_or_plus(cell: &str) -> bool {
 }
 
 /// A customer's name, marked as unchecked if the customer chose it.
-fn name(customer: &CustomerNameJson) -> String {
+fn display_name(customer: &CustomerNameJson) -> String {
     if customer.self_named {
         translate(msg!("customers-unchecked", name = &customer.name))
     } else {
@@ -139,7 +143,7 @@ fn describe_grant(grant: &ListedLoanJson) -> String {
 
     let mut values = Vec::new();
     for field in &grant.values {
-        let mut value = things::written(
+        let mut value = fields::format_value(
             locale(),
             &field.selector,
             field.r#type.as_str(),
@@ -148,7 +152,7 @@ fn describe_grant(grant: &ListedLoanJson) -> String {
         if ComputedAnswer::parse(&field.selector).is_some() {
             value = locale().text(msg!("answers-unproven-label", label = value));
         }
-        values.push(things::shortened(&value));
+        values.push(fields::shortened(&value));
     }
 
     let values = values.join(", ");
@@ -156,13 +160,13 @@ fn describe_grant(grant: &ListedLoanJson) -> String {
         Some(at) => format!(
             "{values} ({} {})",
             translate("customers-as-of"),
-            utc_day(at)
+            format_utc_day(at)
         ),
         None => values,
     }
 }
 
-fn row(customer: &ListedCustomerJson) -> Row {
+fn customer_row(customer: &ListedCustomerJson) -> Row {
     let lends = if customer.state.is(PeerState::Closed) {
         translate("customers-closed")
     } else if customer.paused {
@@ -178,11 +182,11 @@ fn row(customer: &ListedCustomerJson) -> Row {
     let record = customer.contact.as_ref().map(|contact| &contact.record);
 
     row! {
-        "customers-column-id" => short_form(&customer.who.person),
-        "customers-column-name" => recorded_name(customer).unwrap_or_else(|| name(&customer.who)),
+        "customers-column-id" => short_id(&customer.who.person),
+        "customers-column-name" => recorded_name(customer).unwrap_or_else(|| display_name(&customer.who)),
         "customers-column-number" => customer.who.customer,
         "customers-column-connected" => translate(connected),
-        "customers-column-since" => utc_day(&customer.since),
+        "customers-column-since" => format_utc_day(&customer.since),
         "customers-column-record" => record,
         "customers-column-lends" => lends,
     }
@@ -193,32 +197,32 @@ pub enum Action {
     Gone { download: String },
 }
 
-async fn downloads(session: &Session, args: ListingArgs<Action>) -> Done {
+async fn downloads(session: &Session, args: ListingArgs<Action>) -> CliResult {
     if let Some(Action::Gone { download }) = args.action {
-        let answer = session.json(ForgetDownload::new(download)).await?;
+        let answer = session.call_raw(ForgetDownload::new(download)).await?;
         let is_complete = session.client.missing().take().is_empty();
         let done = if is_complete {
             "downloads-forgotten"
         } else {
             "downloads-forgotten-partly"
         };
-        return json_or_say(&answer, done);
+        return print_json_or_message(&answer, done);
     }
 
     session
-        .list(ListDownloads::new(), &args.page)
-        .show("downloads-none", download_row)
+        .unpaged_listing(ListDownloads::new(), &args.page)
+        .print("downloads-none", download_row)
         .await
 }
 
 fn download_row(download: &DownloadJson) -> Row {
-    let mut names = download.delete_for.iter().map(name).collect_vec();
+    let mut names = download.delete_for.iter().map(display_name).collect_vec();
     if download.more {
         names.push(translate("customers-more"));
     }
 
     row! {
-        "customers-column-id" => short_form(&download.download),
+        "customers-column-id" => short_id(&download.download),
         "column-at" => download.at,
         "downloads-column-rows" => download.rows,
         "downloads-column-delete" => names,

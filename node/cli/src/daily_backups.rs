@@ -10,19 +10,19 @@ use allod_api::{
 use clap::Subcommand;
 
 use crate::{
-    files::absolute,
+    files::absolute_path,
     terminal::{
-        Consent, Done, Session,
+        CliResult, Consent, Session,
         arguments::ActionArgs,
-        notes::Notes,
+        help_notes::HelpNotes,
         row::print_table,
-        screen::{notice, say},
+        screen::{eprint_message, print_message},
     },
 };
 
 commands! {
     Backups(ActionArgs<Action>) => backups,
-        Notes::json::<BackupsJson>().example("allod backups set /media/usb/allod");
+        HelpNotes::json::<BackupsJson>().example("allod backups set /media/usb/allod");
 }
 
 #[derive(Subcommand)]
@@ -44,47 +44,51 @@ pub enum Action {
     },
 }
 
-async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
+async fn backups(session: &Session, args: ActionArgs<Action>) -> CliResult {
     let call = match args.action {
         None => ShowBackups::new().to_call(),
         Some(Action::Stop { market: false }) => {
-            return session.order(StopBackups::new(), "backups-stopped").await;
+            return session
+                .call_and_report(StopBackups::new(), "backups-stopped")
+                .await;
         }
         Some(Action::Stop { market: true }) => {
-            return show_market(&session.answer(StopMarketBackup::new()).await?);
+            return print_market_backup(
+                &session.call_or_print_json(StopMarketBackup::new()).await?,
+            );
         }
         Some(Action::Set {
             market: Some(market),
             consent,
             ..
-        }) => return set_market(session, &market, consent).await,
+        }) => return enable_market_backup(session, &market, consent).await,
         Some(Action::Set { folder, keep, .. }) => ScheduleBackups {
-            folder: absolute(&folder.unwrap_or_default())?,
+            folder: absolute_path(&folder.unwrap_or_default())?,
             keep,
         }
         .to_call(),
     };
-    print_backups(&session.answer(call).await?)
+    print_backups(&session.call_or_print_json(call).await?)
 }
 
 /// Prints the state of the market backup and the daily backups, with their files and problems.
-fn print_backups(backups: &BackupsJson) -> Done {
+fn print_backups(backups: &BackupsJson) -> CliResult {
     if let Some(market_backup) = &backups.market {
-        show_market(market_backup)?;
+        print_market_backup(market_backup)?;
     }
     if let Some(folder) = &backups.before_restore {
-        say(msg!("backups-restored", folder))?;
+        print_message(msg!("backups-restored", folder))?;
     }
 
     let Some(folder) = &backups.folder else {
         return if backups.market.is_some() {
             Ok(())
         } else {
-            say("backups-none")
+            print_message("backups-none")
         };
     };
 
-    say(msg!(
+    print_message(msg!(
         "backups-daily",
         days = backups.keep.unwrap_or_default(),
         folder
@@ -103,53 +107,53 @@ fn print_backups(backups: &BackupsJson) -> Done {
     })?;
 
     if let Some(why) = &backups.problem {
-        say(msg!("node-backup-folder", why, folder))?;
+        print_message(msg!("node-backup-folder", why, folder))?;
     }
     if backups.same_disk {
-        say("backups-same-disk")?;
+        print_message("backups-same-disk")?;
     }
     if backups.holds_lent {
-        say("backups-lent")?;
+        print_message("backups-lent")?;
     }
-    say("backup-words")
+    print_message("backup-words")
 }
 
-async fn set_market(session: &Session, url: &str, consent: Consent) -> Done {
-    let market = crate::market_server::address(url)?;
-    let consent = consent.required_by_node(session).await?;
-    if consent.has_reader() {
-        notice(msg!("market-backup-who", host = market.host()));
-        notice("market-backup-words");
+async fn enable_market_backup(session: &Session, url: &str, consent: Consent) -> CliResult {
+    let market = crate::market_server::parse_market_url(url)?;
+    let consent = consent.require_node_and_obtainable(session).await?;
+    if consent.has_human_reader() {
+        eprint_message(msg!("market-backup-who", host = market.host()));
+        eprint_message("market-backup-words");
     }
 
     consent.confirm("market-backup-ask").await?;
     let backup = session
-        .answer(SetMarketBackup::new(market.as_str()))
+        .call_or_print_json(SetMarketBackup::new(market.as_str()))
         .await?;
-    show_market(&backup)?;
-    say(msg!("market-backup-restore-how", market = market.as_str()))
+    print_market_backup(&backup)?;
+    print_message(msg!("market-backup-restore-how", market = market.as_str()))
 }
 
-fn show_market(backup: &MarketBackupJson) -> Done {
+fn print_market_backup(backup: &MarketBackupJson) -> CliResult {
     if backup.market.is_some() || backup.deleting.is_empty() {
-        say(msg!(
-            backup.message(),
+        print_message(msg!(
+            backup.message_id(),
             market = backup.market.as_text(),
             kept = u64::from(backup.last.is_some())
         ))?;
     }
 
     for market in &backup.also {
-        say(msg!("market-backup-also", market))?;
+        print_message(msg!("market-backup-also", market))?;
     }
     if !backup.shortened.is_empty() {
-        say(msg!(
+        print_message(msg!(
             "market-backup-shortened",
             peers = backup.shortened.join(", ")
         ))?;
     }
     for market in &backup.deleting {
-        say(msg!("market-backup-deleting", market))?;
+        print_message(msg!("market-backup-deleting", market))?;
     }
     Ok(())
 }

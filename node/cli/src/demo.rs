@@ -5,7 +5,7 @@
 //! through the public commands alone, and checks each step. A failed check ends the demo with its
 //! reason. The folder is removed however the demo ends.
 
-mod cast;
+mod actors;
 pub mod customer;
 mod host;
 mod household;
@@ -24,26 +24,29 @@ use serde::Serialize;
 use tokio::task::spawn_blocking;
 
 pub use self::{
-    cast::Actor,
-    host::{HostJson, KEEP, PagesJson},
+    actors::Actor,
+    host::{HostJson, KEEP_LINE, PagesJson},
 };
 use self::{
     host::Host,
     node::DemoResult,
-    progress::{Progress, Step},
+    progress::{DemoProgress, Step},
 };
 use crate::{
     node::start::stop_command,
     terminal::{
-        CliError, Done,
-        asking::has_terminal,
-        screen::{is_json, print, print_json, say, say_apart, still_read, translate},
+        CliError, CliResult,
+        prompt::has_terminal,
+        screen::{
+            is_json, print, print_json, print_message, print_paragraph, require_stdout_open,
+            translate,
+        },
     },
 };
 
 /// What happens once the world is ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Afterwards {
+pub enum DemoEnding {
     /// The demo ends.
     End,
     /// The command runs until it is interrupted.
@@ -52,11 +55,11 @@ pub enum Afterwards {
     Keep,
 }
 
-impl Afterwards {
+impl DemoEnding {
     /// What happens without `--keep`. The demo stays only for somebody who sees its links and can
     /// press Ctrl-C.
     #[must_use]
-    pub fn by_default() -> Self {
+    pub fn from_environment() -> Self {
         if has_terminal() && io::stdout().is_terminal() && !is_json() {
             Self::Stay
         } else {
@@ -84,43 +87,43 @@ struct HomesJson {
 }
 
 /// Runs the demo. Dropping the future ends it, and returns once its folder is removed.
-pub async fn run(afterwards: Afterwards) -> Done {
+pub async fn run(afterwards: DemoEnding) -> CliResult {
     if !is_json() {
-        say("demo-title")?;
+        print_message("demo-title")?;
     }
     let mut host = Host::start().await?;
 
     let folder = host.folder().to_owned();
-    let steps = spawn_blocking(move || fill_world(&folder))
+    let steps = spawn_blocking(move || populate_and_check(&folder))
         .await
         .map_err(CliError::internal)??;
 
     match afterwards {
-        Afterwards::End => show_end(steps),
-        Afterwards::Stay => {
-            show_pages(host.pages())?;
-            say_apart("demo-stays")?;
-            host.until_ended().await?;
-            say("demo-stopped")
+        DemoEnding::End => print_ended(steps),
+        DemoEnding::Stay => {
+            print_page_links(host.pages())?;
+            print_paragraph("demo-stays")?;
+            host.wait_until_ended().await?;
+            print_message("demo-stopped")
         }
-        Afterwards::Keep => {
-            show_kept(steps, &host)?;
+        DemoEnding::Keep => {
+            print_left_running(steps, &host)?;
             // Nobody could use or stop the nodes if the output did not arrive.
-            still_read()?;
-            host.keep()
+            require_stdout_open()?;
+            host.detach()
         }
     }
 }
 
 /// Returns the steps that were checked.
-fn fill_world(folder: &Path) -> Done<Vec<Step>> {
-    let mut progress = Progress::default();
-    match take_steps(&mut progress, folder) {
+fn populate_and_check(folder: &Path) -> CliResult<Vec<Step>> {
+    let mut progress = DemoProgress::default();
+    match run_steps(&mut progress, folder) {
         Ok(()) => Ok(progress.into_steps()),
         Err(why) => {
             let message = msg!(
                 "demo-failed",
-                step = progress.current(),
+                step = progress.current_number(),
                 why = why.to_string()
             );
             Err(CliError::failed(Code::Failed, message))
@@ -128,14 +131,14 @@ fn fill_world(folder: &Path) -> Done<Vec<Step>> {
     }
 }
 
-fn take_steps(progress: &mut Progress, folder: &Path) -> DemoResult {
-    lending::check_main_job(progress, folder)?;
-    household::fill(progress, folder)?;
-    offers::collect(progress, folder)?;
+fn run_steps(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
+    lending::check_lending(progress, folder)?;
+    household::populate(progress, folder)?;
+    offers::collect_offers(progress, folder)?;
     lending::open_counter(progress, folder)
 }
 
-fn show_end(steps: Vec<Step>) -> Done {
+fn print_ended(steps: Vec<Step>) -> CliResult {
     if is_json() {
         return print_json(&DemoJson {
             steps,
@@ -144,10 +147,10 @@ fn show_end(steps: Vec<Step>) -> Done {
             next: "allod demo --keep".to_owned(),
         });
     }
-    say_apart("demo-ended")
+    print_paragraph("demo-ended")
 }
 
-fn show_kept(steps: Vec<Step>, host: &Host) -> Done {
+fn print_left_running(steps: Vec<Step>, host: &Host) -> CliResult {
     let homes = HomesJson {
         ana: Actor::Ana.home_in(host.folder()),
         shop: Actor::Shop.home_in(host.folder()),
@@ -162,12 +165,12 @@ fn show_kept(steps: Vec<Step>, host: &Host) -> Done {
         });
     }
 
-    show_pages(host.pages())?;
-    say_apart(msg!("demo-kept", stop))
+    print_page_links(host.pages())?;
+    print_paragraph(msg!("demo-kept", stop))
 }
 
-fn show_pages(pages: &PagesJson) -> Done {
-    say_apart("demo-your-turn")?;
+fn print_page_links(pages: &PagesJson) -> CliResult {
+    print_paragraph("demo-your-turn")?;
     // A link has a line of its own, so that no terminal takes a neighbouring word as part of it.
     for (label, link) in [
         ("demo-page-ana", &pages.ana),

@@ -8,17 +8,17 @@ use clap::Subcommand;
 use crate::{
     pairing::link_device,
     terminal::{
-        Consent, Done, Session,
+        CliResult, Consent, Session,
         arguments::ListingArgs,
-        forms::name_things,
-        notes::Notes,
-        screen::{note_more, print, say, translate},
+        formatting::describe_selectors,
+        help_notes::HelpNotes,
+        screen::{print, print_message, print_next_page_hint, translate},
     },
 };
 
 commands! {
     Devices(ListingArgs<Action>) => devices,
-        Notes::items::<DeviceJson>().example("allod devices add");
+        HelpNotes::items::<DeviceJson>().example("allod devices add");
 }
 
 #[derive(Subcommand)]
@@ -36,24 +36,26 @@ pub enum Action {
     },
 }
 
-async fn devices(session: &Session, args: ListingArgs<Action>) -> Done {
+async fn devices(session: &Session, args: ListingArgs<Action>) -> CliResult {
     match args.action {
         Some(Action::Add { code, consent }) => link_device(session, code, consent).await,
         Some(Action::Block { name }) => {
-            let blocked = session.answer(BlockDevice { name }).await?;
-            say(msg!("devices-blocked", peer = &blocked.device))?;
-            say("devices-blocked-loans")
+            let blocked = session.call_or_print_json(BlockDevice { name }).await?;
+            print_message(msg!("devices-blocked", peer = &blocked.device))?;
+            print_message("devices-blocked-loans")
         }
         Some(Action::Revoke { id }) => {
-            let requested = session.answer(RevokeOnDevice { grant: id }).await?;
-            say(msg!(requested.message(), peer = &requested.device))
+            let requested = session
+                .call_or_print_json(RevokeOnDevice { grant: id })
+                .await?;
+            print_message(msg!(requested.message_id(), peer = &requested.device))
         }
         None => {
-            let mut pages = session.list(ListDevices::new(), &args.page);
-            for device in pages.answer_or("devices-none").await? {
-                show(&device)?;
+            let mut pages = session.unpaged_listing(ListDevices::new(), &args.page);
+            for device in pages.fetch_nonempty_or_end("devices-none").await? {
+                print_device(&device)?;
             }
-            note_more(pages.rest());
+            print_next_page_hint(pages.next_cursor());
             Ok(())
         }
     }
@@ -61,7 +63,7 @@ async fn devices(session: &Session, args: ListingArgs<Action>) -> Done {
 
 /// Prints the grants of these paths that other devices have made. It never asks for the passphrase,
 /// and prints nothing if the node refuses the list.
-pub async fn say_also_lent(session: &Session, paths: &[&str]) -> Done {
+pub async fn print_grants_of_other_devices(session: &Session, paths: &[&str]) -> CliResult {
     let devices = session
         .client
         .call(ListDevices::new())
@@ -79,10 +81,10 @@ pub async fn say_also_lent(session: &Session, paths: &[&str]) -> Done {
                 continue;
             }
 
-            say(msg!(
+            print_message(msg!(
                 "devices-also-lent",
                 device = &device.device,
-                things = name_things(&covered),
+                things = describe_selectors(&covered),
                 peer = &grant.peer
             ))?;
         }
@@ -91,9 +93,9 @@ pub async fn say_also_lent(session: &Session, paths: &[&str]) -> Done {
 }
 
 /// Prints a device with its grants, and the details of which it has newer values.
-fn show(device: &DeviceJson) -> Done {
-    say(msg!(
-        device.message(),
+fn print_device(device: &DeviceJson) -> CliResult {
+    print_message(msg!(
+        device.message_id(),
         peer = &device.device,
         when = device.last_seen
     ))?;
@@ -112,10 +114,10 @@ fn show(device: &DeviceJson) -> Done {
         print_indented(msg!(
             id,
             peer = &grant.peer,
-            things = name_things(&grant.selectors),
+            things = describe_selectors(&grant.selectors),
             id = &grant.grant
         ))?;
-        if let Some(status) = delivery::on_device(grant) {
+        if let Some(status) = delivery::device_grant_id(grant) {
             print_indented(status.into())?;
         }
     }
@@ -128,7 +130,7 @@ fn show(device: &DeviceJson) -> Done {
         let line = format!("{} {}", detail.path, for_shell(&detail.value));
         print_indented(msg!(
             "devices-newer",
-            things = name_things(std::slice::from_ref(&detail.path)),
+            things = describe_selectors(std::slice::from_ref(&detail.path)),
             line
         ))?;
     }

@@ -4,18 +4,18 @@ use allod_api::{CheckDomain, DomainState, OwnDomainJson, ProveDomain, RemoveDoma
 use clap::Subcommand;
 
 use crate::{
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        Consent, Done, Session,
+        CliResult, Consent, Session,
         arguments::ActionArgs,
-        notes::Notes,
-        screen::{notice, print, say},
+        help_notes::HelpNotes,
+        screen::{eprint_message, print, print_message},
     },
 };
 
 commands! {
     Domain(ActionArgs<Action>) => domain,
-        Notes::json::<OwnDomainJson>().example("allod domain prove shop.example");
+        HelpNotes::json::<OwnDomainJson>().example("allod domain prove shop.example");
 }
 
 #[derive(Subcommand)]
@@ -34,43 +34,45 @@ pub enum Action {
     },
 }
 
-async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
+async fn domain(session: &Session, args: ActionArgs<Action>) -> CliResult {
     match args.action {
-        None => print_own_domain(&session.answer(ShowDomain::new()).await?),
+        None => print_own_domain(&session.call_or_print_json(ShowDomain::new()).await?),
         Some(Action::Prove { name, new_key }) => {
             let own = session
-                .answer(ProveDomain::new(name).new_key(new_key))
+                .call_or_print_json(ProveDomain::new(name).new_key(new_key))
                 .await?;
             if new_key {
-                notice("domain-new-key");
+                eprint_message("domain-new-key");
             }
             print_own_domain(&own)
         }
         Some(Action::Check { who }) => check_peer_domain(session, &who).await,
         Some(Action::Remove { consent }) => {
             consent.confirm("domain-remove-ask").await?;
-            session.order(RemoveDomain::new(), "domain-removed").await
+            session
+                .call_and_report(RemoveDomain::new(), "domain-removed")
+                .await
         }
     }
 }
 
-async fn check_peer_domain(session: &Session, name: &str) -> Done {
-    let peer = session.answer(CheckDomain::new(name)).await?;
-    print(&shown::unproven(&peer))?;
+async fn check_peer_domain(session: &Session, name: &str) -> CliResult {
+    let peer = session.call_or_print_json(CheckDomain::new(name)).await?;
+    print(&descriptions::describe_identity(&peer))?;
 
     let Some(domain) = &peer.domain else {
-        return say("domain-names-none");
+        return print_message("domain-names-none");
     };
     match domain.state.known() {
-        Some(DomainState::Unchecked | DomainState::Stale) => say("domain-silent"),
+        Some(DomainState::Unchecked | DomainState::Stale) => print_message("domain-silent"),
         _ => Ok(()),
     }
 }
 
 /// Prints the file that proves this node's domain, and whether it is published.
-fn print_own_domain(own: &OwnDomainJson) -> Done {
+fn print_own_domain(own: &OwnDomainJson) -> CliResult {
     // Only the file goes to stdout, so that it can be redirected.
-    notice(msg!(
+    eprint_message(msg!(
         format!("domain-own-{}", own.state),
         site = &own.domain,
         url = &own.url
@@ -78,12 +80,12 @@ fn print_own_domain(own: &OwnDomainJson) -> Done {
     print(&own.file)?;
 
     if own.state != DomainState::Proven {
-        notice("domain-own-next");
+        eprint_message("domain-own-next");
     } else if own.is_outdated {
-        notice("domain-own-outdated");
+        eprint_message("domain-own-outdated");
     }
     if let Some(restore) = &own.restore {
-        notice(if restore.is_published {
+        eprint_message(if restore.is_published {
             "restore-key-published"
         } else {
             "restore-key-missing"

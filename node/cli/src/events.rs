@@ -8,20 +8,21 @@ use clap::Args;
 use serde_json::Value;
 
 use crate::{
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        CliError, Done, Explained, Session,
-        forms::safe_text,
-        notes::Notes,
+        CliError, CliResult, ExplainError, Session,
+        formatting::safe_text,
+        help_notes::HelpNotes,
         screen::{
-            has_message, is_json, local_time, print, print_json, remark, still_read, translate,
+            eprint_unless_json, format_local_time, has_message, is_json, print, print_json,
+            require_stdout_open, translate,
         },
     },
 };
 
 commands! {
     Watch(WatchArgs) => watch,
-        Notes::keys(concat!(
+        HelpNotes::keys(concat!(
             r#"{"event":"field_changed"|"granted"|"revoked"|"asked"|"peer_online"|…,…}, "#,
             r#"one a line"#
         ));
@@ -33,8 +34,8 @@ pub struct WatchArgs {
     until: Option<String>,
 }
 
-async fn watch(session: &Session, args: WatchArgs) -> Done {
-    let known_events = allod_messages::events();
+async fn watch(session: &Session, args: WatchArgs) -> CliResult {
+    let known_events = allod_messages::event_names();
     if let Some(name) = args
         .until
         .as_ref()
@@ -47,9 +48,9 @@ async fn watch(session: &Session, args: WatchArgs) -> Done {
         )));
     }
 
-    let mut events = session.client.watch_all().await.explained(session)?;
-    remark("watch-begins");
-    while let Some(event) = events.next().await.explained(session)? {
+    let mut events = session.client.watch_all().await.explain_error(session)?;
+    eprint_unless_json("watch-begins");
+    while let Some(event) = events.next().await.explain_error(session)? {
         let Ok(json) = serde_json::from_str::<Value>(&event.data) else {
             continue;
         };
@@ -58,10 +59,12 @@ async fn watch(session: &Session, args: WatchArgs) -> Done {
         if is_json() {
             print_json(&json)?;
         } else {
-            let mut line = sentence(&event, json);
+            let mut line = describe_event(&event, json);
             // Both events call for a decision, so the line says whether the peer's name is proven.
             if matches!(event.event.as_str(), "asked" | "paired") {
-                let identity = shown::unproven_of(session, &safe_text(&event.peer)).await;
+                let identity =
+                    descriptions::fetch_identity_description(session, &safe_text(&event.peer))
+                        .await;
                 line = format!("{line}. {identity}");
             }
             print(&line)?;
@@ -71,21 +74,21 @@ async fn watch(session: &Session, args: WatchArgs) -> Done {
             Some(name) if event.event == *name => return Ok(()),
             // Exit code 0 means that the event came, so keep waiting even if nobody reads stdout.
             Some(_) => {}
-            None => still_read()?,
+            None => require_stdout_open()?,
         }
     }
     Err(CliError::failed(Code::NotRunning, "cli-node-stopped"))
 }
 
 /// Formats an event as a sentence, which may use any member of the JSON object `members`.
-fn sentence(event: &EventJson, mut members: Value) -> String {
+fn describe_event(event: &EventJson, mut members: Value) -> String {
     let name = safe_text(&event.event);
     let id = format!("event-{}", name.replace('_', "-"));
     let selectors = event.selectors.join(", ");
     members["selectors"] = selectors.as_str().into();
 
     // What a peer lends or reads is named by its selectors.
-    let facts = Facts::of_json(&members)
+    let facts = Facts::from_json(&members)
         .or_text("path", selectors)
         .or_text("peer", String::new())
         .or_text("grant", String::new());
@@ -95,7 +98,7 @@ fn sentence(event: &EventJson, mut members: Value) -> String {
         format!("{name} {}", safe_text(&event.peer))
     };
 
-    match local_time(&event.at) {
+    match format_local_time(&event.at) {
         at if at.is_empty() => description,
         at => format!("{at}  {description}"),
     }

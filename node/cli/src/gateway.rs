@@ -11,23 +11,23 @@ use clap::Subcommand;
 use crate::{
     review,
     terminal::{
-        Consent, Done, Row, Session,
-        arguments::{ListingArgs, Until},
-        forms::{say_with_try, short_form},
-        notes::Notes,
-        screen::{print, say, translate},
+        CliResult, Consent, Row, Session,
+        arguments::{ListingArgs, UntilArg},
+        formatting::{print_with_hint, short_id},
+        help_notes::HelpNotes,
+        screen::{print, print_message, translate},
     },
 };
 
 commands! {
     Keys(ListingArgs<KeyAction>) => keys,
-        Notes::items::<KeyJson>()
-            .or::<AddedKeyJson>("add")
+        HelpNotes::items::<KeyJson>()
+            .with_option::<AddedKeyJson>("add")
             .example("allod keys add site --scope connect");
     Systems(ListingArgs<SystemAction>) => systems,
-        Notes::items::<SystemJson>()
-            .or::<AddedSystemJson>("add")
-            .or::<ChangedWebhookJson>("webhook")
+        HelpNotes::items::<SystemJson>()
+            .with_option::<AddedSystemJson>("add")
+            .with_option::<ChangedWebhookJson>("webhook")
             .example("allod systems add crm");
 }
 
@@ -42,7 +42,7 @@ pub enum KeyAction {
         #[arg(long, value_name = "NAME")]
         system: Option<String>,
         #[command(flatten)]
-        until: Until,
+        until: UntilArg,
     },
     Remove {
         key: String,
@@ -53,14 +53,14 @@ pub enum KeyAction {
     },
 }
 
-async fn keys(session: &Session, args: ListingArgs<KeyAction>) -> Done {
+async fn keys(session: &Session, args: ListingArgs<KeyAction>) -> CliResult {
     match args.action {
         None => {
             session
-                .list(ListKeys::new(), &args.page)
-                .show("keys-none", key_row)
+                .unpaged_listing(ListKeys::new(), &args.page)
+                .print("keys-none", key_row)
                 .await?;
-            review::show_keys(&review::to_mention(session).await)
+            review::print_pending_keys(&review::fetch_pending(session).await)
         }
         Some(KeyAction::Add {
             name,
@@ -68,31 +68,33 @@ async fn keys(session: &Session, args: ListingArgs<KeyAction>) -> Done {
             system,
             until,
         }) => {
-            let request = AddKey::new(name, scope).system(system).until(until.end()?);
+            let request = AddKey::new(name, scope)
+                .system(system)
+                .until(until.parse_future()?);
             add_key(session, request).await
         }
         Some(KeyAction::Remove { key, .. }) => {
-            let KeyJson { key, name, .. } = session.answer(RemoveKey::new(key)).await?;
-            say(msg!("keys-removed", key, name))
+            let KeyJson { key, name, .. } = session.call_or_print_json(RemoveKey::new(key)).await?;
+            print_message(msg!("keys-removed", key, name))
         }
     }
 }
 
 /// Creates an API key, and prints its secret and the gateway's address.
-async fn add_key(session: &Session, request: AddKey) -> Done {
-    let added = session.answer(request).await?;
-    say(msg!("keys-added", key = &added.key))?;
+async fn add_key(session: &Session, request: AddKey) -> CliResult {
+    let added = session.call_or_print_json(request).await?;
+    print_message(msg!("keys-added", key = &added.key))?;
     print(&added.secret)?;
 
     match session.call(ShowStatus::new()).await?.gateway {
-        Some(gateway) => say(msg!("keys-added-where", url = gateway)),
-        None => say_with_try("keys-added-nowhere"),
+        Some(gateway) => print_message(msg!("keys-added-where", url = gateway)),
+        None => print_with_hint("keys-added-nowhere"),
     }
 }
 
 fn key_row(key: &KeyJson) -> Row {
     row! {
-        "keys-column-key" => short_form(&key.key),
+        "keys-column-key" => short_id(&key.key),
         "keys-column-name" => key.name,
         "keys-column-scopes" => key.scopes,
         "systems-column-system" => key.system,
@@ -124,12 +126,12 @@ pub enum SystemAction {
     },
 }
 
-async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
+async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> CliResult {
     match args.action {
         None => {
             session
-                .list(ListSystems::new(), &args.page)
-                .show("systems-none", system_row)
+                .unpaged_listing(ListSystems::new(), &args.page)
+                .print("systems-none", system_row)
                 .await
         }
         Some(SystemAction::Add {
@@ -166,35 +168,35 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
     }
 }
 
-async fn add_system(session: &Session, request: AddSystem) -> Done {
-    let added = session.answer(request).await?;
-    say_with_try(msg!("systems-added", name = added.system))?;
+async fn add_system(session: &Session, request: AddSystem) -> CliResult {
+    let added = session.call_or_print_json(request).await?;
+    print_with_hint(msg!("systems-added", name = added.system))?;
 
     if let Some(secret) = added.webhook_secret {
-        say("systems-added-secret")?;
+        print_message("systems-added-secret")?;
         print(&secret)?;
     }
     Ok(())
 }
 
-async fn change_webhook(session: &Session, request: ChangeWebhook) -> Done {
+async fn change_webhook(session: &Session, request: ChangeWebhook) -> CliResult {
     let has_new_url = request.url.is_some();
-    let changed = session.answer(request).await?;
+    let changed = session.call_or_print_json(request).await?;
     if has_new_url {
-        say(msg!("systems-webhook-moved", name = changed.system))?;
+        print_message(msg!("systems-webhook-moved", name = changed.system))?;
     }
 
     if let Some(secret) = changed.webhook_secret {
-        say("systems-added-secret")?;
+        print_message("systems-added-secret")?;
         print(&secret)?;
         if let Some(until) = changed.former_secret_until {
-            say(msg!("systems-webhook-overlap", until))?;
+            print_message(msg!("systems-webhook-overlap", until))?;
         }
     }
     Ok(())
 }
 
-async fn remove_system(session: &Session, name: String, consent: Consent) -> Done {
+async fn remove_system(session: &Session, name: String, consent: Consent) -> CliResult {
     // A name that the node would refuse is reported before the prompt.
     let systems = session.call(ListSystems::new()).await?.items;
     if name == MIRROR {
@@ -208,7 +210,7 @@ async fn remove_system(session: &Session, name: String, consent: Consent) -> Don
         .confirm(msg!("systems-remove-ask", name = &name))
         .await?;
     session
-        .order(RemoveSystem::new(&name), msg!("systems-removed", name))
+        .call_and_report(RemoveSystem::new(&name), msg!("systems-removed", name))
         .await
 }
 

@@ -6,19 +6,19 @@ use allod_protocol::step::command::Delivery;
 use clap::Subcommand;
 
 use crate::{
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        Consent, Done, PagingArgs, Row, Session,
+        CliResult, Consent, PagingArgs, Row, Session,
         arguments::ListingArgs,
-        notes::Notes,
+        help_notes::HelpNotes,
         row::print_table,
-        screen::{note, note_more, say, translate},
+        screen::{eprint_line, print_message, print_next_page_hint, translate},
     },
 };
 
 commands! {
     Gifts(ListingArgs<Action>) => gifts,
-        Notes::items::<GiftJson>().example("allod gifts accept 'Corner Shop' invoice");
+        HelpNotes::items::<GiftJson>().example("allod gifts accept 'Corner Shop' invoice");
 }
 
 #[derive(Subcommand)]
@@ -35,7 +35,7 @@ pub enum Action {
     },
 }
 
-async fn gifts(session: &Session, args: ListingArgs<Action>) -> Done {
+async fn gifts(session: &Session, args: ListingArgs<Action>) -> CliResult {
     match args.action {
         None => list(session, &args.page).await,
         Some(Action::Accept {
@@ -48,7 +48,7 @@ async fn gifts(session: &Session, args: ListingArgs<Action>) -> Done {
 }
 
 /// The message `id` with the facts of this gift.
-fn message(id: &str, gift: &GiftJson) -> Message {
+fn gift_message(id: &str, gift: &GiftJson) -> Message {
     msg!(
         id,
         peer = &gift.peer,
@@ -58,14 +58,14 @@ fn message(id: &str, gift: &GiftJson) -> Message {
     )
 }
 
-async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let mut pages = session.list(ListGifts::new(), page);
-    let gifts = pages.answer_or("gifts-none").await?;
+async fn list(session: &Session, page: &PagingArgs) -> CliResult {
+    let mut pages = session.unpaged_listing(ListGifts::new(), page);
+    let gifts = pages.fetch_nonempty_or_end("gifts-none").await?;
     print_table(&gifts, gift_row)?;
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
 
-    if let Some(gift) = gifts.iter().find(|gift| gift.waits()) {
-        say(message("gifts-next", gift))?;
+    if let Some(gift) = gifts.iter().find(|gift| gift.awaits_decision()) {
+        print_message(gift_message("gifts-next", gift))?;
     }
     Ok(())
 }
@@ -73,7 +73,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
 fn gift_row(gift: &GiftJson) -> Row {
     let state = if gift.accepted {
         "gifts-state-accepted"
-    } else if gift.waits() {
+    } else if gift.awaits_decision() {
         "gifts-state-waiting"
     } else {
         "gifts-state-refused"
@@ -86,37 +86,41 @@ fn gift_row(gift: &GiftJson) -> Row {
     }
 }
 
-async fn accept(session: &Session, peer: &str, kind: &str, consent: Consent) -> Done {
+async fn accept(session: &Session, peer: &str, kind: &str, consent: Consent) -> CliResult {
     let gift = session.call(ShowGift::new(peer, kind)).await?;
-    if consent.is_asked() {
+    if consent.will_prompt() {
         let giver = session.call(ShowPeer::new(&gift.id)).await?;
-        note(&format!(
+        eprint_line(&format!(
             "{} {}",
-            translate(message("gifts-came", &gift)),
-            shown::unproven(&giver)
+            translate(gift_message("gifts-came", &gift)),
+            descriptions::describe_identity(&giver)
         ));
     }
 
-    consent.confirm(message("gifts-ask", &gift)).await?;
+    consent.confirm(gift_message("gifts-ask", &gift)).await?;
     // The request uses the id of the giver that was shown, in case names change meanwhile.
-    let gift = session.answer(AcceptGift::new(gift.id, kind)).await?;
-    say(message("gifts-accepted", &gift))
+    let gift = session
+        .call_or_print_json(AcceptGift::new(gift.id, kind))
+        .await?;
+    print_message(gift_message("gifts-accepted", &gift))
 }
 
-async fn refuse(session: &Session, peer: &str, kind: &str) -> Done {
-    let gift = session.answer(RefuseGift::new(peer, kind)).await?;
-    say(message("gifts-refused", &gift))?;
+async fn refuse(session: &Session, peer: &str, kind: &str) -> CliResult {
+    let gift = session
+        .call_or_print_json(RefuseGift::new(peer, kind))
+        .await?;
+    print_message(gift_message("gifts-refused", &gift))?;
     if let Some(status) = gift.told.first() {
         let id = if status.state == Delivery::Delivered {
             "give-back-told"
         } else {
             "give-back-queued"
         };
-        say(message(id, &gift))?;
+        print_message(gift_message(id, &gift))?;
     }
 
     if gift.records > 0 {
-        say(message("gifts-to-remove", &gift))
+        print_message(gift_message("gifts-to-remove", &gift))
     } else {
         Ok(())
     }

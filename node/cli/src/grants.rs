@@ -20,25 +20,26 @@ use allod_protocol::{
         limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES},
         time::Timestamp,
     },
-    step::command::{Delivery, GrantState, Hindrance, Mode, Purge, Unconfirmed},
+    step::command::{Delivery, DeliveryObstacle, GrantState, Mode, PurgeState, UnconfirmedPurge},
 };
 use clap::{Args, Subcommand};
 
 use crate::{
     log,
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        CliError, Consent, Done, PagingArgs, Row, Session, Table,
-        arguments::{Since, Until},
-        forms::{
-            self, about_whom, check_answer_mode, end_time, leaving_value, say_told, say_with_try,
-            short_form, typed_duration, typed_purpose,
+        CliError, CliResult, Consent, PagingArgs, Row, Session, Table,
+        arguments::{SinceArg, UntilArg},
+        formatting::{
+            self, check_answer_mode, describe_subject, format_end_time, format_value_to_share,
+            parse_duration_option, parse_purpose, print_delivery_statuses, print_with_hint,
+            short_id,
         },
-        notes::Notes,
+        help_notes::HelpNotes,
         row::{print_table, tabulate},
         screen::{
-            draw, is_json, local_time, note, note_more, print, print_properties, purpose_name, say,
-            show_table, term, translate,
+            eprint_line, format_local_time, is_json, print, print_message, print_next_page_hint,
+            print_properties, purpose_name, render_table, show_table, translate, translate_term,
         },
     },
 };
@@ -46,22 +47,22 @@ use crate::{
 commands! {
     #[command(visible_alias = "grant")]
     Lend(GrantArgs) => grant,
-        Notes::json::<GrantedJson>()
+        HelpNotes::json::<GrantedJson>()
             .example("allod lend 'Corner Shop' contact/me/phone --purpose delivery")
-            .reminding();
+            .with_ask_reminder();
     #[command(visible_alias = "grants")]
     Loans(GrantsArgs) => grants,
-        Notes::items::<GrantJson>().example("allod loans").reminding();
-    Used(UsedArgs) => used, Notes::items::<UsedJson>().reminding();
+        HelpNotes::items::<GrantJson>().example("allod loans").with_ask_reminder();
+    Used(UsedArgs) => used, HelpNotes::items::<UsedJson>().with_ask_reminder();
     #[command(visible_alias = "revoke")]
     TakeBack(revoke::RevokeArgs) => revoke::revoke,
-        Notes::json::<RevokedJson>()
+        HelpNotes::json::<RevokedJson>()
             .example("allod take-back 'Corner Shop' contact/me/phone")
-            .reminding();
+            .with_ask_reminder();
     GiveBack(give_back::GiveBackArgs) => give_back::give_back,
-        Notes::json::<GaveBackJson>().example("allod give-back g-27znhewh");
+        HelpNotes::json::<GaveBackJson>().example("allod give-back g-27znhewh");
     Access(access::AccessArgs) => access::access,
-        Notes::items::<GrantJson>().example("allod access contact/me/phone").reminding();
+        HelpNotes::items::<GrantJson>().example("allod access contact/me/phone").with_ask_reminder();
 }
 
 /// How many values a preview shows. The rest are only counted.
@@ -75,8 +76,8 @@ pub struct GrantArgs {
     #[arg(long)]
     purpose: String,
     #[command(flatten)]
-    until: Until,
-    #[arg(long, value_parser = forms::MODES)]
+    until: UntilArg,
+    #[arg(long, value_parser = formatting::MODES)]
     mode: Option<String>,
     #[arg(long, value_name = "DURATION")]
     lease: Option<String>,
@@ -87,12 +88,12 @@ pub struct GrantArgs {
 }
 
 /// Lends selectors to a peer, after a preview of the values and a confirmation.
-async fn grant(session: &Session, args: GrantArgs) -> Done {
+async fn grant(session: &Session, args: GrantArgs) -> CliResult {
     let consent = args.consent;
     let mode = args.mode.as_deref();
-    let purpose = typed_purpose(&args.purpose)?;
-    let until = args.until.end()?;
-    let lease = typed_duration("--lease", args.lease.as_deref())?;
+    let purpose = parse_purpose(&args.purpose)?;
+    let until = args.until.parse_future()?;
+    let lease = parse_duration_option("--lease", args.lease.as_deref())?;
     if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
         return Err(CliError::usage(msg!(
             "bad-lease",
@@ -106,17 +107,17 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
     if !consent.yes || !is_json() {
         // An unknown peer is refused before the values are shown.
         let peer = session.call(ShowPeer::new(&args.peer)).await?;
-        shown::can_be_lent_to(&peer)?;
-        let recipient = Recipient {
+        descriptions::require_can_receive_grant(&peer)?;
+        let recipient = PreviewedHolder {
             name: &args.peer,
-            unproven: &shown::unproven(&peer),
+            identity: &descriptions::describe_identity(&peer),
         };
         let preview = session
             .call(PreviewGrant::new(&args.selectors).peer(&args.peer))
             .await?;
-        consent.required()?;
+        consent.require_obtainable()?;
 
-        show_leaving(
+        preview_grant(
             recipient,
             &preview.items,
             &args.purpose,
@@ -135,7 +136,7 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
         .mode(mode.map(Word::parse))
         .terms(args.terms);
     let answer = session
-        .answer(request.lease_s(lease.map(|lease| lease.as_secs())))
+        .call_or_print_json(request.lease_s(lease.map(|lease| lease.as_secs())))
         .await?;
 
     // A refusal arrives together with the confirmation that the gift was delivered.
@@ -144,33 +145,33 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
             .call(ShowGrant::new(&answer.grant).brief(true))
             .await?;
         if detail.grant.given_back {
-            return say(msg!("gift-not-taken", peer = args.peer));
+            return print_message(msg!("gift-not-taken", peer = args.peer));
         }
     }
-    say_granted(answer)
+    print_granted(answer)
 }
 
 /// The peer that would hold a grant, as its preview names it.
 #[derive(Clone, Copy)]
-pub struct Recipient<'a> {
+pub struct PreviewedHolder<'a> {
     /// Its petname.
     pub name: &'a str,
     /// The sentence that says whether its name is proven.
-    pub unproven: &'a str,
+    pub identity: &'a str,
 }
 
 /// Shows what would be lent, to whom, for what and until when. It uses stderr before a prompt or
 /// with `--json`, so that stdout holds only the result.
-pub fn show_leaving(
-    recipient: Recipient<'_>,
+pub fn preview_grant(
+    recipient: PreviewedHolder<'_>,
     values: &[FieldJson],
     purpose: &str,
     until: Option<Timestamp>,
     mode: Option<&str>,
     consent: Consent,
-) -> Done {
+) -> CliResult {
     let heading = translate(msg!("leaving", peer = recipient.name));
-    let mut lines = vec![format!("{heading} {}", recipient.unproven)];
+    let mut lines = vec![format!("{heading} {}", recipient.identity)];
     lines.extend(preview_value_lines(values));
 
     lines.push(translate(msg!(
@@ -200,8 +201,8 @@ pub fn show_leaving(
     }
 
     let text = lines.join("\n");
-    if consent.is_asked() || is_json() {
-        note(&text);
+    if consent.will_prompt() || is_json() {
+        eprint_line(&text);
         return Ok(());
     }
     print(&text)
@@ -213,7 +214,7 @@ fn preview_value_lines(values: &[FieldJson]) -> Vec<String> {
     let mut lines = vec![if table.is_empty() {
         translate("leaving-nothing-yet")
     } else {
-        draw(table)
+        render_table(table)
     }];
 
     if values.len() > VALUES_SHOWN {
@@ -235,14 +236,14 @@ fn preview_row(field: &FieldJson) -> Row {
         .filter(|selector| **selector != field.path);
     row! {
         "column-path" => field.path,
-        "column-value" => leaving_value(field),
+        "column-value" => format_value_to_share(field),
         "column-selector" => selector,
-        "column-about" => about_whom(&field.about),
+        "column-about" => describe_subject(&field.about),
     }
 }
 
 /// Prints what was lent, until when, and whether the peer was notified.
-pub fn say_granted(answer: GrantedJson) -> Done {
+pub fn print_granted(answer: GrantedJson) -> CliResult {
     let facts = facts!(
         peer = &answer.peer,
         grant = &answer.grant,
@@ -250,17 +251,17 @@ pub fn say_granted(answer: GrantedJson) -> Done {
     );
     let is_gift = answer.mode == Mode::Give;
 
-    say(match answer.until {
+    print_message(match answer.until {
         _ if is_gift => msg!("gift-done", ..facts),
         None => msg!("grant-done", ..facts),
         until => msg!("grant-done-until", until, ..facts),
     })?;
-    say_told(&answer.told)?;
+    print_delivery_statuses(&answer.told)?;
     if let Some(id) = &answer.signed {
-        say(msg!("terms-lent-under", id, ..facts))?;
+        print_message(msg!("terms-lent-under", id, ..facts))?;
     }
     if is_gift {
-        say(msg!("gift-needs-yes", ..facts))?;
+        print_message(msg!("gift-needs-yes", ..facts))?;
     }
 
     let how_to_end = if is_gift {
@@ -268,52 +269,52 @@ pub fn say_granted(answer: GrantedJson) -> Done {
     } else {
         "grant-take-back"
     };
-    say(msg!(how_to_end, ..facts))?;
+    print_message(msg!(how_to_end, ..facts))?;
     if let Some(grant) = answer.answers_grant {
-        say(msg!("answers-own-loan", grant))?;
+        print_message(msg!("answers-own-loan", grant))?;
     }
     Ok(())
 }
 
 /// A grant's row in a listing.
-pub fn row(grant: &GrantJson) -> Row {
+pub fn summary_row(grant: &GrantJson) -> Row {
     let details = ["column-taken-back", "column-last-delivery"];
-    long_row(grant)
+    detail_row(grant)
         .into_iter()
         .filter(|(column, _)| !details.contains(column))
         .collect()
 }
 
 /// A grant's row with the details that `access` shows.
-fn long_row(grant: &GrantJson) -> Row {
+fn detail_row(grant: &GrantJson) -> Row {
     row! {
-        "column-grant" => short_form(&grant.grant),
+        "column-grant" => short_id(&grant.grant),
         "column-peer" => grant.peer,
-        "column-direction" => direction(grant),
+        "column-direction" => describe_direction(grant),
         "column-selectors" => grant.selectors,
         "column-taken-back" => grant.taken_back,
         "column-purpose" => purpose_name(&grant.purpose),
-        "column-until" => end_time(&grant.until),
-        "column-state" => state(grant),
-        "column-purge" => copy(grant),
-        "recipients-column" => crate::recipients::names(&grant.recipients),
+        "column-until" => format_end_time(&grant.until),
+        "column-state" => describe_state(grant),
+        "column-purge" => purge_label(grant),
+        "recipients-column" => crate::recipients::join_names(&grant.recipients),
         "column-last-delivery" => grant.last_delivery,
         "column-last-use" => grant.last_use,
     }
 }
 
 /// Who lends or gives.
-fn direction(grant: &GrantJson) -> String {
+fn describe_direction(grant: &GrantJson) -> String {
     let family = if grant.is_gift() {
         "gift-direction"
     } else {
         "direction"
     };
-    term(family, &grant.direction)
+    translate_term(family, &grant.direction)
 }
 
 /// Returns a grant's state in words, including which side ended it.
-fn state(grant: &GrantJson) -> String {
+fn describe_state(grant: &GrantJson) -> String {
     let state = match grant.state.known() {
         Some(GrantState::Revoked) if grant.is_gift() && grant.given_back => "refused",
         Some(GrantState::Revoked) if grant.is_gift() => "stopped",
@@ -321,19 +322,20 @@ fn state(grant: &GrantJson) -> String {
         Some(GrantState::Expired) if grant.ended_early => "early",
         _ => grant.state.as_str(),
     };
-    term("grant-state", state)
+    translate_term("grant-state", state)
 }
 
 /// Returns whether the holder reported dropping its copy. The text never claims more than that
 /// report.
-fn copy(grant: &GrantJson) -> String {
-    if grant.is_held() && grant.purge == Purge::Confirmed && grant.state != GrantState::Active {
+fn purge_label(grant: &GrantJson) -> String {
+    if grant.is_held() && grant.purge == PurgeState::Confirmed && grant.state != GrantState::Active
+    {
         return translate("purge-by-us");
     }
 
     // An undelivered grant or revocation matters more than the state of the purge.
     let is_active = grant.state == GrantState::Active;
-    let is_revocation_undelivered = grant.unconfirmed.is(Unconfirmed::Untold);
+    let is_revocation_undelivered = grant.unconfirmed.is(UnconfirmedPurge::Untold);
     if is_active || is_revocation_undelivered {
         match grant.delivery.as_ref().and_then(Word::known) {
             Some(Delivery::Queued) => return translate("told-word-queued"),
@@ -347,42 +349,42 @@ fn copy(grant: &GrantJson) -> String {
         return String::new();
     }
     match &grant.unconfirmed {
-        Some(reason) => term("purge", reason.as_str()),
-        None => term("purge", grant.purge.as_str()),
+        Some(reason) => translate_term("purge", reason.as_str()),
+        None => translate_term("purge", grant.purge.as_str()),
     }
 }
 
 /// Adds the facts that say how long a holder can still read if it has not been notified.
-pub fn reading(grant: &GrantJson, facts: &Facts) -> Facts {
+pub fn with_readable_until(grant: &GrantJson, facts: &Facts) -> Facts {
     let until = grant.readable_until();
     facts!(
         reading = CopyAccess::at(time_text::now(), until).as_str(),
-        readable = local_time(&until),
+        readable = format_local_time(&until),
         ..*facts
     )
 }
 
 /// Returns the state of the purge as a sentence.
-fn purge(grant: &GrantJson) -> String {
+fn describe_purge(grant: &GrantJson) -> String {
     if grant.is_held() {
-        return copy(grant);
+        return purge_label(grant);
     }
 
     let facts = facts!(
         peer = &grant.peer,
         at = grant.purged_at,
-        until = local_time(&grant.lease_until)
+        until = format_local_time(&grant.lease_until)
     );
     let unconfirmed = grant.unconfirmed.as_ref().and_then(Word::known);
     let id = match (grant.purge.known(), unconfirmed) {
-        (Some(Purge::Confirmed), _) => "purge-said",
-        (_, Some(Unconfirmed::Heard)) => "purge-unconfirmed-heard",
-        (_, Some(Unconfirmed::Lost)) => "purge-unconfirmed-lost",
-        (_, Some(Unconfirmed::Untold)) => "purge-unconfirmed-untold",
-        (Some(Purge::Awaited), _) => "purge-not-said",
+        (Some(PurgeState::Confirmed), _) => "purge-said",
+        (_, Some(UnconfirmedPurge::Heard)) => "purge-unconfirmed-heard",
+        (_, Some(UnconfirmedPurge::Lost)) => "purge-unconfirmed-lost",
+        (_, Some(UnconfirmedPurge::Untold)) => "purge-unconfirmed-untold",
+        (Some(PurgeState::Awaited), _) => "purge-not-said",
         _ => return String::new(),
     };
-    translate(msg!(id, ..reading(grant, &facts)))
+    translate(msg!(id, ..with_readable_until(grant, &facts)))
 }
 
 #[derive(Args)]
@@ -404,9 +406,9 @@ pub enum GrantsAction {
     Show { grant: String },
 }
 
-async fn grants(session: &Session, args: GrantsArgs) -> Done {
+async fn grants(session: &Session, args: GrantsArgs) -> CliResult {
     if let Some(GrantsAction::Show { grant }) = args.action {
-        return show(session, &grant).await;
+        return show_grant(session, &grant).await;
     }
 
     let direction = if args.given {
@@ -418,18 +420,18 @@ async fn grants(session: &Session, args: GrantsArgs) -> Done {
     };
     let request = ListGrants::new().direction(direction).peer(args.peer);
     session
-        .pages(request, &args.page)
-        .show("no-grants", row)
+        .paged_listing(request, &args.page)
+        .print("no-grants", summary_row)
         .await
 }
 
 /// Prints a grant with its recipients, its latest log entries and its reports of use.
-async fn show(session: &Session, id: &str) -> Done {
+async fn show_grant(session: &Session, id: &str) -> CliResult {
     let GrantDetailJson {
         grant,
         entries,
         used,
-    } = session.answer(ShowGrant::new(id)).await?;
+    } = session.call_or_print_json(ShowGrant::new(id)).await?;
     let lease_label = if grant.is_held() {
         "column-readable"
     } else {
@@ -443,37 +445,37 @@ async fn show(session: &Session, id: &str) -> Done {
     let is_stored = used.iter().any(|report| report.kept);
 
     print_properties(&row! {
-        "column-grant" => short_form(&grant.grant),
+        "column-grant" => short_id(&grant.grant),
         "column-peer" => grant.peer,
-        "column-direction" => direction(&grant),
+        "column-direction" => describe_direction(&grant),
         "column-selectors" => grant.selectors,
         "column-taken-back" => grant.taken_back,
         "column-purpose" => purpose_name(&grant.purpose),
-        "column-mode" => term("mode", &grant.mode),
+        "column-mode" => translate_term("mode", &grant.mode),
         "column-from" => grant.from,
-        "column-until" => end_time(&grant.until),
+        "column-until" => format_end_time(&grant.until),
         lease_label => grant.lease_until,
-        "column-state" => state(&grant),
+        "column-state" => describe_state(&grant),
         "column-ended" => ended_at,
-        "column-purge" => purge(&grant),
+        "column-purge" => describe_purge(&grant),
         "column-last-delivery" => grant.last_delivery,
         "column-last-use" => grant.last_use,
-        "column-uses" => uses(&grant.direction, grant.uses, is_stored),
+        "column-uses" => describe_uses(&grant.direction, grant.uses, is_stored),
         "column-agreement" => grant.agreement,
     })?;
 
     if !grant.is_held() {
-        for line in crate::recipients::reached(&grant.peer, &grant.recipients) {
+        for line in crate::recipients::describe_for_grant(&grant.peer, &grant.recipients) {
             print(&line)?;
         }
     }
     if !entries.is_empty() {
         print("")?;
-        print_table(&entries, log::row)?;
+        print_table(&entries, log::entry_row)?;
     }
     if !used.is_empty() {
         print("")?;
-        show_table(used_table(&used))?;
+        show_table(usage_table(&used))?;
     }
 
     let shown_uses = used
@@ -481,13 +483,13 @@ async fn show(session: &Session, id: &str) -> Done {
         .map(|report| report.count)
         .fold(0, u64::saturating_add);
     if shown_uses < grant.uses || entries.iter().all(|entry| entry.kind != "Granted") {
-        say(msg!("loan-older-entries", peer = for_shell(&grant.peer)))?;
+        print_message(msg!("loan-older-entries", peer = for_shell(&grant.peer)))?;
     }
     Ok(())
 }
 
 /// Adds up the reports: how often each field was read, and when last.
-fn used_table(reports: &[UsedJson]) -> Table {
+fn usage_table(reports: &[UsedJson]) -> Table {
     let mut totals: Vec<UsageTotal<'_>> = Vec::new();
     for report in reports {
         match totals
@@ -532,7 +534,7 @@ fn usage_row(total: UsageTotal<'_>) -> Row {
     } else if latest.downloaded {
         translate(msg!("used-downloaded", count))
     } else {
-        uses(&latest.direction, count, latest.kept)
+        describe_uses(&latest.direction, count, latest.kept)
     };
     if let Some(reason) = &latest.reason {
         description = format!("{description} ({reason})");
@@ -547,7 +549,7 @@ fn usage_row(total: UsageTotal<'_>) -> Row {
 }
 
 /// Says who read a value how often, and whether one of the holder's systems stores it.
-fn uses(direction: &Word<GrantDirection>, count: u64, is_stored: bool) -> String {
+fn describe_uses(direction: &Word<GrantDirection>, count: u64, is_stored: bool) -> String {
     let (reads_id, stored_id) = if *direction == GrantDirection::Held {
         ("used-by-us", "used-kept-by-us")
     } else {
@@ -569,50 +571,52 @@ fn uses(direction: &Word<GrantDirection>, count: u64, is_stored: bool) -> String
 pub struct UsedArgs {
     peer: Option<String>,
     #[command(flatten)]
-    since: Since,
+    since: SinceArg,
     #[command(flatten)]
     page: PagingArgs,
 }
 
-async fn used(session: &Session, args: UsedArgs) -> Done {
-    let since = args.since.read()?;
-    let mut pages = session.pages(ListUses::new().peer(args.peer).since(since), &args.page);
-    let reports = pages.answer_or("no-use").await?;
-    show_table(used_table(&reports))?;
-    say_unusual(&reports)?;
-    note_more(pages.rest());
+async fn used(session: &Session, args: UsedArgs) -> CliResult {
+    let since = args.since.parse()?;
+    let mut pages = session.paged_listing(ListUses::new().peer(args.peer).since(since), &args.page);
+    let reports = pages.fetch_nonempty_or_end("no-use").await?;
+    show_table(usage_table(&reports))?;
+    print_unusual_usage(&reports)?;
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
 /// Prints whether the peer knows that a grant ended, and if not, until when it can read its copy.
-pub fn say_heard(statuses: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
+pub fn print_revocation_status(statuses: &[ToldJson], revoked: Option<&RevokedJson>) -> CliResult {
     let Some(status) = statuses.first() else {
         return Ok(());
     };
     let until = revoked
-        .map(|revoked| local_time(&revoked.lease_until))
+        .map(|revoked| format_local_time(&revoked.lease_until))
         .unwrap_or_default();
 
-    let mut progress = Progress::of_reply(status);
+    let mut progress = Progress::from_reply(status);
     if progress.delivery == Delivery::Delivered
-        && revoked.is_some_and(|revoked| revoked.purge == Purge::Confirmed)
+        && revoked.is_some_and(|revoked| revoked.purge == PurgeState::Confirmed)
     {
         progress.delivery = Delivery::Confirmed;
     }
 
-    if progress.delivery == Delivery::Queued && progress.because == Some(Hindrance::Unrecognised) {
-        return say_with_try(msg!("unrecognised-revoked", peer = &status.peer, until));
+    if progress.delivery == Delivery::Queued
+        && progress.because == Some(DeliveryObstacle::Unrecognised)
+    {
+        return print_with_hint(msg!("unrecognised-revoked", peer = &status.peer, until));
     }
 
-    say(progress.of_end(&status.peer, &[]))?;
+    print_message(progress.revocation_message(&status.peer, &[]))?;
     if progress.delivery < Delivery::Delivered && !until.is_empty() {
-        say(msg!("revoke-readable", peer = &status.peer, until))?;
+        print_message(msg!("revoke-readable", peer = &status.peer, until))?;
     }
     Ok(())
 }
 
 /// Names each company's latest unusual month among these reports, and how to ask about it.
-fn say_unusual(reports: &[UsedJson]) -> Done {
+fn print_unusual_usage(reports: &[UsedJson]) -> CliResult {
     // The reports come oldest first, so each peer's latest one stays.
     let mut latest = BTreeMap::new();
     for report in reports {
@@ -628,7 +632,7 @@ fn say_unusual(reports: &[UsedJson]) -> Done {
             count = unusual.count,
             usual = unusual.usual
         );
-        say(msg!("watching-unusual", ..facts))?;
+        print_message(msg!("watching-unusual", ..facts))?;
 
         let question = translate(msg!("watching-question", ..facts));
         let line = format!(
@@ -636,7 +640,7 @@ fn say_unusual(reports: &[UsedJson]) -> Done {
             for_shell(peer),
             for_shell(&question)
         );
-        say(msg!("watching-ask-why", line))?;
+        print_message(msg!("watching-ask-why", line))?;
     }
     Ok(())
 }

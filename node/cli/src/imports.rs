@@ -3,7 +3,7 @@
 
 pub(crate) mod batch;
 mod export;
-mod how;
+mod instructions;
 pub(crate) mod queue;
 mod table_map;
 
@@ -16,22 +16,23 @@ use allod_messages::{Facts, Lang, for_shell, plain};
 use allod_protocol::model::{id::ImportId, refusal::Code};
 use itertools::Itertools;
 
-use self::batch::{Batch, ImportArgs};
+use self::batch::{ImportArgs, ImportBatch};
 use crate::terminal::{
-    CliError, Consent, Done, PagingArgs, Row, Session,
-    asking::{self, ask_yes_no},
-    forms::{safe_text, short_form},
-    notes::Notes,
+    CliError, CliResult, Consent, PagingArgs, Row, Session,
+    formatting::{safe_text, short_id},
+    help_notes::HelpNotes,
+    prompt::{self, ask_yes_no},
     row::{print_table, tabulate},
     screen::{
-        draw, has_message, is_json, lang, note, notice, print, print_json, remark, say, translate,
+        eprint_line, eprint_message, eprint_unless_json, has_message, is_json, lang, print,
+        print_json, print_message, render_table, translate,
     },
 };
 
 commands! {
-    Imports(PagingArgs) => imports, Notes::items::<ImportJson>();
+    Imports(PagingArgs) => imports, HelpNotes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,
-        Notes::keys(
+        HelpNotes::keys(
             concat!(
                 r#"{"allod","exported","records":[{"record","fields":{…},"about"?}]}; "#,
                 r#"--to: {"records","file","originals"?}"#
@@ -51,25 +52,25 @@ const NAMES_SHOWN: usize = 3;
 pub async fn import(
     session: &Session,
     args: ImportArgs,
-    after_payments: impl Future<Output = Done>,
-) -> Done {
+    after_payments: impl Future<Output = CliResult>,
+) -> CliResult {
     if let Some(id) = &args.undo {
         return undo(session, id, &args).await;
     }
     if args.how {
-        return how::show(&args);
+        return instructions::print_instructions(&args);
     }
 
-    let mut batch = Batch::new(session, &args);
+    let mut batch = ImportBatch::new(session, &args);
     let batch::BatchOutcome {
         totals,
         first_failure,
-    } = batch.bring().await?;
+    } = batch.import_all().await?;
     let outcome = match first_failure {
         None => Ok(()),
         Some(error) if is_json() => Err(error),
         // Without `--json`, each failure was printed already.
-        Some(error) => Err(CliError::Reported(error.exit())),
+        Some(error) => Err(CliError::Reported(error.exit_code())),
     };
     let Some(mut totals) = totals else {
         outcome?;
@@ -77,9 +78,9 @@ pub async fn import(
     };
 
     if !is_json() {
-        show(&args, &totals)?;
+        print_summary(&args, &totals)?;
         if let Some(count) = totals.numbered {
-            say(msg!("customer-list-numbered", count))?;
+            print_message(msg!("customer-list-numbered", count))?;
         }
         if totals.has_payments() && !args.dry_run && totals.records <= SUMMED_RECORDS_MAX {
             after_payments.await?;
@@ -118,11 +119,11 @@ pub async fn import(
 /// Handles the values that were not imported because the change would reach a peer. At a terminal
 /// it asks whether to import them, and otherwise it says how to.
 async fn resolve_held_back(
-    batch: &Batch<'_>,
+    batch: &ImportBatch<'_>,
     args: &ImportArgs,
     totals: &mut ImportedJson,
-) -> Done {
-    let should_prompt = !args.yes && !args.dry_run && asking::has_terminal();
+) -> CliResult {
+    let should_prompt = !args.yes && !args.dry_run && prompt::has_terminal();
     if !should_prompt {
         if !is_json() {
             let id = if args.dry_run {
@@ -130,8 +131,8 @@ async fn resolve_held_back(
             } else {
                 "import-held-back"
             };
-            let command = typed_again(args);
-            print(&reach(
+            let command = rebuild_command_line(args);
+            print(&render_held_back(
                 &totals.held_back,
                 totals.held_back_more,
                 id,
@@ -141,28 +142,28 @@ async fn resolve_held_back(
         return Ok(());
     }
 
-    if !agrees(
+    if !confirm_held_back(
         &totals.held_back,
         totals.held_back_more,
         "import-would-reach",
     )
     .await?
     {
-        notice("import-not-released");
+        eprint_message("import-not-released");
         return Ok(());
     }
 
-    for answer in batch.again_with_yes(totals.import.as_deref()).await? {
-        release(totals, answer.brought);
+    for answer in batch.resend_held_back(totals.import.as_deref()).await? {
+        count_released(totals, answer.brought);
     }
     if !is_json() {
-        say("import-released")?;
+        print_message("import-released")?;
     }
     Ok(())
 }
 
 /// Counts the records that were held back at first and imported after confirmation.
-fn release(totals: &mut ImportedJson, released: Vec<BroughtJson>) {
+fn count_released(totals: &mut ImportedJson, released: Vec<BroughtJson>) {
     totals.held_back = Vec::new();
     totals.held_back_more = 0;
     for item in released {
@@ -179,13 +180,13 @@ fn release(totals: &mut ImportedJson, released: Vec<BroughtJson>) {
 }
 
 /// Shows which peers would get other values, and asks.
-async fn agrees(held: &[HeldBackJson], more: u64, heading: &str) -> Done<bool> {
-    note(&reach(held, more, heading, ""));
-    ask_yes_no(msg!("import-reach-ask", ..peers(held))).await
+async fn confirm_held_back(held: &[HeldBackJson], more: u64, heading: &str) -> CliResult<bool> {
+    eprint_line(&render_held_back(held, more, heading, ""));
+    ask_yes_no(msg!("import-reach-ask", ..affected_peer_facts(held))).await
 }
 
 /// Rebuilds the command line, so that a hint can add an option to it.
-fn typed_again(args: &ImportArgs) -> String {
+fn rebuild_command_line(args: &ImportArgs) -> String {
     let mut parts = vec!["allod import".to_owned()];
     for path in &args.file {
         parts.push(for_shell(&plain(&path.display().to_string())));
@@ -210,7 +211,7 @@ fn typed_again(args: &ImportArgs) -> String {
 }
 
 /// The names of those whom a change would reach.
-fn peers(held: &[HeldBackJson]) -> Facts {
+fn affected_peer_facts(held: &[HeldBackJson]) -> Facts {
     let names = held
         .iter()
         .map(|held| plain(&held.peer))
@@ -222,7 +223,7 @@ fn peers(held: &[HeldBackJson]) -> Facts {
 
 /// Renders the held-back changes as a table below the message `id`, which may suggest the command
 /// line `again`. `more` counts the changes that the node did not list.
-fn reach(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
+fn render_held_back(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
     let table = tabulate(held.iter().take(HELD_BACK_SHOWN), |held| {
         row! {
             "column-path" => held.path,
@@ -233,7 +234,10 @@ fn reach(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
     });
 
     let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
-    let mut lines = vec![translate(msg!(id, again, ..peers(held))), draw(table)];
+    let mut lines = vec![
+        translate(msg!(id, again, ..affected_peer_facts(held))),
+        render_table(table),
+    ];
     if more > 0 {
         lines.push(translate(msg!("import-and-more", count = more)));
     }
@@ -244,29 +248,29 @@ fn reach(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
 /// node knows stay in English.
 fn skipped_row(item: &SkippedJson) -> Row {
     let (location, why) = if lang() != Lang::English && has_message(&item.id) {
-        allod_messages::skipped(lang(), &item.id, &Facts::of_map(&item.facts))
+        allod_messages::describe_skipped(lang(), &item.id, &Facts::from_map(&item.facts))
     } else {
         (item.r#where.clone(), item.why.clone())
     };
     row! {
         "column-where" => item.file.iter().chain([&location]).join(", "),
-        "column-why" => short_form(&why),
+        "column-why" => short_id(&why),
     }
 }
 
 /// Prints what was imported and where to find it.
-fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
+fn print_summary(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     print_counts(args, answer)?;
     print_next_step(args, answer)?;
-    show_tables(args, answer)?;
-    show_skipped(args, answer)
+    print_table_interpretation(args, answer)?;
+    print_skipped(args, answer)
 }
 
 /// Prints how many records were added, changed and left as they were.
-fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> Done {
+fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     let records = &answer.brought;
     if let Some(mails) = answer.mails {
-        say(msg!("companies-mail-read", count = mails))?;
+        print_message(msg!("companies-mail-read", count = mails))?;
     }
 
     let added = if args.dry_run {
@@ -285,11 +289,11 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> Done {
 
     for (id, count, items) in [(added, answer.new, new), (changed, answer.changed, old)] {
         if count > 0 {
-            say(msg!(
+            print_message(msg!(
                 id,
-                names = names(&items, count),
+                names = summarize_names(&items, count),
                 count,
-                kind = kind_of(&items)
+                kind = common_kind(&items)
             ))?;
         }
     }
@@ -306,45 +310,45 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> Done {
         ("import-stay-removed", answer.stay_removed),
     ] {
         if count > 0 {
-            say(msg!(id, count, is_all))?;
+            print_message(msg!(id, count, is_all))?;
         }
     }
 
     if let Some(count) = answer.originals
         && !args.dry_run
     {
-        say(msg!("files-returned", count))?;
+        print_message(msg!("files-returned", count))?;
     }
 
     if let Some(count) = answer.other_papers
         && answer.new > 0
     {
-        say(msg!("import-other-papers", count))?;
+        print_message(msg!("import-other-papers", count))?;
     }
     Ok(())
 }
 
 /// Suggests the command that shows what was imported.
-fn print_next_step(args: &ImportArgs, answer: &ImportedJson) -> Done {
+fn print_next_step(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     if args.dry_run {
-        return say("import-dry");
+        return print_message("import-dry");
     }
     if answer.format == "mail" {
-        return say("companies-next-list");
+        return print_message("companies-next-list");
     }
     if answer.is_health() {
-        return say("import-look-at-health");
+        return print_message("import-look-at-health");
     }
 
     match &answer.brought[..] {
         [] => Ok(()),
-        [only] => say(msg!("import-look", record = &only.record)),
+        [only] => print_message(msg!("import-look", record = &only.record)),
         many => {
-            let kind = kind_of(&many.iter().collect_vec());
+            let kind = common_kind(&many.iter().collect_vec());
             if kind.is_empty() {
-                say("import-look-at-all")
+                print_message("import-look-at-all")
             } else {
-                say(msg!("import-look-at-kind", kind))
+                print_message(msg!("import-look-at-kind", kind))
             }
         }
     }
@@ -352,7 +356,7 @@ fn print_next_step(args: &ImportArgs, answer: &ImportedJson) -> Done {
 
 /// Prints how tables were read without a prompt, and how to correct that. For a single table, it
 /// shows the first payments.
-fn show_tables(args: &ImportArgs, answer: &ImportedJson) -> Done {
+fn print_table_interpretation(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     // With `--ask` the person has seen the rows already.
     if args.ask || answer.new + answer.changed == 0 {
         return Ok(());
@@ -369,16 +373,16 @@ fn show_tables(args: &ImportArgs, answer: &ImportedJson) -> Done {
             } else {
                 "table-read"
             };
-            print(&table_map::preview(table, heading))?;
+            print(&table_map::render_preview(table, heading))?;
         }
         None if has_read_table => {}
         _ => return Ok(()),
     }
-    say(msg!("table-correct", again = typed_again(args)))
+    print_message(msg!("table-correct", again = rebuild_command_line(args)))
 }
 
 /// The kind of all these records, if they have one in common.
-fn kind_of(items: &[&BroughtJson]) -> String {
+fn common_kind(items: &[&BroughtJson]) -> String {
     let mut kinds = items
         .iter()
         .map(|item| plain(item.record.split('/').next().unwrap_or_default()));
@@ -386,7 +390,7 @@ fn kind_of(items: &[&BroughtJson]) -> String {
 }
 
 /// The names of the first few records, and the number of the others.
-fn names(items: &[&BroughtJson], count: u64) -> String {
+fn summarize_names(items: &[&BroughtJson], count: u64) -> String {
     // A single further name is shown rather than counted.
     let limit = if count as usize > NAMES_SHOWN + 1 {
         NAMES_SHOWN
@@ -407,13 +411,13 @@ fn names(items: &[&BroughtJson], count: u64) -> String {
     translate(msg!("import-names-more", names, count = more))
 }
 
-fn show_skipped(args: &ImportArgs, answer: &ImportedJson) -> Done {
+fn print_skipped(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     let skipped = &answer.skipped;
     if skipped.is_empty() {
         return Ok(());
     }
 
-    say(msg!("import-left-out", count = skipped.len()))?;
+    print_message(msg!("import-left-out", count = skipped.len()))?;
     print_table(skipped.iter().take(SKIPPED_SHOWN), skipped_row)?;
     if skipped.len() > SKIPPED_SHOWN {
         let file = args
@@ -423,7 +427,7 @@ fn show_skipped(args: &ImportArgs, answer: &ImportedJson) -> Done {
             .unwrap_or_default();
         let has_kind = u64::from(args.kind.is_some());
         let kind = args.kind.as_text();
-        say(msg!(
+        print_message(msg!(
             "import-more-skipped",
             count = skipped.len() - SKIPPED_SHOWN,
             is_told = has_kind,
@@ -434,14 +438,14 @@ fn show_skipped(args: &ImportArgs, answer: &ImportedJson) -> Done {
     Ok(())
 }
 
-async fn imports(session: &Session, page: PagingArgs) -> Done {
+async fn imports(session: &Session, page: PagingArgs) -> CliResult {
     session
-        .pages(ListImports::new(), &page)
-        .show("no-imports", |import| {
+        .paged_listing(ListImports::new(), &page)
+        .print("no-imports", |import| {
             row! {
-                "column-import" => short_form(&import.import),
+                "column-import" => short_id(&import.import),
                 "column-at" => import.at,
-                "column-files" => files_of(import),
+                "column-files" => describe_source(import),
                 "column-new" => import.new,
                 "column-changed" => import.changed,
                 "column-undone" => import.undone,
@@ -450,7 +454,7 @@ async fn imports(session: &Session, page: PagingArgs) -> Done {
         .await
 }
 
-fn files_of(import: &ImportJson) -> String {
+fn describe_source(import: &ImportJson) -> String {
     if let Some(what) = &import.from_mailbox {
         return translate(msg!("import-mailed", what));
     }
@@ -466,14 +470,14 @@ fn files_of(import: &ImportJson) -> String {
 }
 
 /// If `id` names an import from the mail accounts that is not undone yet, returns what it imported.
-async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
-    let Some(prefix) = ImportId::beginning(id) else {
+async fn find_mail_import(session: &Session, id: &str) -> CliResult<Option<String>> {
+    let Some(prefix) = ImportId::parse_prefix(id) else {
         return Ok(None);
     };
 
     let mut after = None;
     let has_prefix = |import: &ImportJson| {
-        ImportId::beginning(&import.import).is_some_and(|id| id.starts_with(&prefix))
+        ImportId::parse_prefix(&import.import).is_some_and(|id| id.starts_with(&prefix))
     };
     loop {
         let page = session
@@ -492,12 +496,12 @@ async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
     }
 }
 
-async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
-    let mail_import = mailed(session, id).await?;
+async fn undo(session: &Session, id: &str, args: &ImportArgs) -> CliResult {
+    let mail_import = find_mail_import(session, id).await?;
     if let Some(what) = mail_import.as_ref()
         && !args.yes
     {
-        remark(msg!("import-mailed-for-good", what));
+        eprint_unless_json(msg!("import-mailed-for-good", what));
         Consent::default()
             .confirm(msg!("import-mailed-ask", what))
             .await?;
@@ -505,9 +509,9 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
 
     let mut answer = send_undo(session, UndoImport::new(id).yes(args.yes)).await?;
     let is_held = !answer.held_back.is_empty();
-    if is_held && !args.yes && asking::has_terminal() {
+    if is_held && !args.yes && prompt::has_terminal() {
         let heading = "import-undo-would-reach";
-        if agrees(&answer.held_back, answer.held_back_more, heading).await? {
+        if confirm_held_back(&answer.held_back, answer.held_back_more, heading).await? {
             let second = send_undo(session, UndoImport::new(id).yes(true)).await?;
             let first = std::mem::replace(&mut answer, second);
             answer.removed += first.removed;
@@ -515,8 +519,8 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
             answer.kept += first.kept;
         }
     } else if is_held && !is_json() {
-        let again = format!("allod import --undo {}", short_form(&answer.import.import));
-        print(&reach(
+        let again = format!("allod import --undo {}", short_id(&answer.import.import));
+        print(&render_held_back(
             &answer.held_back,
             answer.held_back_more,
             "import-undo-held-back",
@@ -539,10 +543,10 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
     if is_json() {
         print_json(&answer)?;
     } else if counts.is_empty() && answer.held_back.is_empty() {
-        say("import-nothing-to-undo")?;
+        print_message("import-nothing-to-undo")?;
     } else {
         for (id, count) in counts {
-            say(msg!(id, count))?;
+            print_message(msg!(id, count))?;
         }
     }
 
@@ -555,6 +559,6 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
 async fn send_undo(
     session: &Session,
     request: UndoImport,
-) -> Done<<UndoImport as allod_api::Request>::Answer> {
+) -> CliResult<<UndoImport as allod_api::Request>::Answer> {
     session.call_within(request, IMPORT_DEADLINE).await
 }

@@ -10,13 +10,14 @@ use allod_finance::{CARD, sums::INCOME};
 use allod_messages::{
     insights::{
         figures::{
-            Series, comparison, day, expected, full_name, group_name, measure, month,
-            months_before, number, price, share, warning,
+            Series, comparison, format_month, format_quantity, full_name, group_name,
+            late_debit_warning, months_before, next_payment_text, parse_day, parse_number, price,
+            share,
         },
-        found::{Found, NAMED},
+        found::{ContractSummary, NAMED_MAX},
     },
     plain,
-    record_text::beside,
+    record_text::record_summary,
 };
 use clap::Args;
 use itertools::Itertools;
@@ -27,26 +28,31 @@ use serde_json::Value;
 use crate::{
     imports::{self, batch::ImportArgs},
     terminal::{
-        CliError, Done, PagingArgs, Session, Table, answers,
-        arguments::{Since, Until, period},
-        forms::fit_cell,
-        notes::Notes,
+        CliError, CliResult, PagingArgs, Session, Table,
+        arguments::{SinceArg, UntilArg, parse_period},
+        formatting::fit_cell,
+        help_notes::HelpNotes,
+        response,
         row::tabulate,
         screen::{
-            draw, is_accessible, is_json, json_or_say, locale, note_more, print, say, show_table,
-            translate,
+            is_accessible, is_json, locale, print, print_json_or_message, print_message,
+            print_next_page_hint, render_table, show_table, translate,
         },
     },
 };
 
 commands! {
     Import(ImportArgs) => import,
-        Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
-    Search(SearchArgs) => search, Notes::items::<FoundJson>().example("allod search lyon");
+        HelpNotes::json::<ImportedJson>()
+            .with_option::<UndoneJson>("--undo")
+            .example("allod import contacts.vcf")
+            .with_ask_reminder();
+    Search(SearchArgs) => search, HelpNotes::items::<FoundJson>().example("allod search lyon");
     Query(QueryArgs) => query,
-        Notes::keys(r#"{"items":[{COLUMN:VALUE}],"next"?}"#).example("allod query 'SELECT name, city FROM contact'");
+        HelpNotes::keys(r#"{"items":[{COLUMN:VALUE}],"next"?}"#)
+            .example("allod query 'SELECT name, city FROM contact'");
     Insights(InsightsArgs) => insights,
-        Notes::items::<SumJson>().or::<ContractJson>("renews, items:");
+        HelpNotes::items::<SumJson>().with_option::<ContractJson>("renews, items:");
 }
 
 /// The default number of search results.
@@ -69,11 +75,11 @@ pub struct SearchArgs {
     page: PagingArgs,
 }
 
-async fn search(session: &Session, args: SearchArgs) -> Done {
+async fn search(session: &Session, args: SearchArgs) -> CliResult {
     let row = |found: &FoundJson| {
         let mut record = vec![
             fit_cell(found.record.as_text()),
-            beside(locale(), &found.beside),
+            record_summary(locale(), &found.beside),
         ];
         record.retain(|part| !part.is_empty());
         row! {
@@ -96,7 +102,10 @@ async fn search(session: &Session, args: SearchArgs) -> Done {
         .kind(args.kind)
         .from(args.from)
         .purpose(args.purpose);
-    session.pages(request, &page).show(empty, row).await
+    session
+        .paged_listing(request, &page)
+        .print(empty, row)
+        .await
 }
 
 #[derive(Args)]
@@ -106,22 +115,22 @@ pub struct QueryArgs {
     page: PagingArgs,
 }
 
-async fn query(session: &Session, args: QueryArgs) -> Done {
+async fn query(session: &Session, args: QueryArgs) -> CliResult {
     let limit = args
         .page
         .limit
         .and_then(|limit| NonZeroUsize::new(limit as usize));
     let answer = session
-        .json(RunQuery {
+        .call_raw(RunQuery {
             sql: args.sql,
             limit,
             after: args.page.after,
         })
         .await?;
-    let Items::<Value> { items, next } = answers::read(&answer)?;
+    let Items::<Value> { items, next } = response::parse(&answer)?;
     let rows = items.iter().filter_map(Value::as_object).collect_vec();
     if is_json() || rows.is_empty() {
-        return json_or_say(&answer, "query-nothing");
+        return print_json_or_message(&answer, "query-nothing");
     }
 
     let first = rows[0];
@@ -136,8 +145,8 @@ async fn query(session: &Session, args: QueryArgs) -> Done {
         .iter()
         .map(|row| row.values().map(cell).collect())
         .collect();
-    show_table(Table::of(first.keys().cloned().collect(), cells))?;
-    note_more(next);
+    show_table(Table::new(first.keys().cloned().collect(), cells))?;
+    print_next_page_hint(next);
     Ok(())
 }
 
@@ -145,16 +154,16 @@ async fn query(session: &Session, args: QueryArgs) -> Done {
 pub struct InsightsArgs {
     what: Option<String>,
     #[command(flatten)]
-    since: Since,
+    since: SinceArg,
     #[command(flatten)]
-    until: Until,
+    until: UntilArg,
     #[arg(long, value_name = "PERIOD")]
     by: Option<SumPeriod>,
     #[command(flatten)]
     page: PagingArgs,
 }
 
-async fn insights(session: &Session, args: InsightsArgs) -> Done {
+async fn insights(session: &Session, args: InsightsArgs) -> CliResult {
     let what = args.what.as_deref().unwrap_or("spend");
     let is_whole = args.since.since.is_none() && args.until.until.is_none();
     if what == "renews" {
@@ -173,9 +182,9 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
     } else {
         SumPeriod::Year
     });
-    let period = period(&args.since, &args.until)?;
-    let mut pages = session.list(period.list_sums().by(by).of(what), &args.page);
-    let sums = pages.answer().await?;
+    let period = parse_period(&args.since, &args.until)?;
+    let mut pages = session.unpaged_listing(period.list_sums().by(by).of(what), &args.page);
+    let sums = pages.fetch_or_print_json().await?;
 
     let beside = async |of: &str| match what {
         "spend" => session
@@ -193,7 +202,7 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
         } else {
             "then"
         };
-        return say(format!("insights-none-{id}"));
+        return print_message(format!("insights-none-{id}"));
     }
 
     let charts = Charts { by };
@@ -267,7 +276,7 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
     }
 
     print(&parts.join("\n\n"))?;
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
@@ -279,7 +288,7 @@ impl Charts {
     fn period(&self, first: Date) -> String {
         match self.by {
             SumPeriod::Day => first.to_string(),
-            SumPeriod::Month => month(locale(), first),
+            SumPeriod::Month => format_month(locale(), first),
             SumPeriod::Year | SumPeriod::Whole => first.year().to_string(),
         }
     }
@@ -379,7 +388,7 @@ impl Charts {
         ]
         .map(translate);
         vec![
-            draw(Table::of(titles.to_vec(), rows)),
+            render_table(Table::new(titles.to_vec(), rows)),
             translate("insights-left-out-guessed"),
         ]
     }
@@ -396,7 +405,7 @@ impl Charts {
             .iter()
             .map(|(first, sum)| (self.period(*first), *sum, before(*first)))
             .collect();
-        let written = |amount| measure(locale(), amount, series.unit);
+        let written = |amount| format_quantity(locale(), amount, series.unit);
 
         bars(
             &self.period_title(),
@@ -454,24 +463,24 @@ fn bars(
         translate("insights-column-before"),
         String::new(),
     ];
-    draw(Table::of(titles, cells.collect()))
+    render_table(Table::new(titles, cells.collect()))
 }
 
-async fn contracts(session: &Session, page: &PagingArgs) -> Done {
+async fn contracts(session: &Session, page: &PagingArgs) -> CliResult {
     session
-        .list(ListContracts::new(), page)
-        .show("insights-none-renews", |contract| {
+        .unpaged_listing(ListContracts::new(), page)
+        .print("insights-none-renews", |contract| {
             let rise =
                 contract
                     .before
                     .as_ref()
                     .zip(contract.since.as_ref())
                     .map(|(before, since)| {
-                        let before = locale().money(number(before), &contract.unit);
+                        let before = locale().money(parse_number(before), &contract.unit);
                         locale().text(msg!(
                             "insights-rose",
                             before,
-                            day = locale().date_text(day(since))
+                            day = locale().date_text(parse_day(since))
                         ))
                     });
 
@@ -479,7 +488,7 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
                 .cancelled
                 .as_ref()
                 .map(|one| {
-                    warning(locale(), one)
+                    late_debit_warning(locale(), one)
                         .unwrap_or_else(|| locale().text("insights-cancelled-short"))
                 })
                 .or_else(|| {
@@ -491,7 +500,7 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
             row! {
                 "insights-column-company" => full_name(locale(), contract),
                 "insights-column-price" => price(locale(), contract),
-                "insights-column-next" => ended.unwrap_or_else(|| expected(locale(), contract)),
+                "insights-column-next" => ended.unwrap_or_else(|| next_payment_text(locale(), contract)),
                 "insights-column-rose" => rise,
             }
         })
@@ -500,30 +509,35 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
 
 /// Handles `import`, which answers with the contracts. It is here because the figures stand above
 /// the imports.
-async fn import(session: &Session, args: ImportArgs) -> Done {
+async fn import(session: &Session, args: ImportArgs) -> CliResult {
     imports::import(session, args, show_contracts(session)).await
 }
 
 /// Prints the contracts that the payments show. The import is done, so it must not fail for want of
 /// them.
-async fn show_contracts(session: &Session) -> Done {
+async fn show_contracts(session: &Session) -> CliResult {
     let Ok(contracts) = session.call(ListContracts::new()).await else {
         return Ok(());
     };
-    Found::of(locale(), &contracts.items).map_or(Ok(()), |found| print(&found_text(&found)))
+    ContractSummary::new(locale(), &contracts.items)
+        .map_or(Ok(()), |found| print(&found_text(&found)))
 }
 
 /// Summarises the contracts of an import.
-fn found_text(found: &Found) -> String {
-    let table = tabulate(found.contracts.iter().take(NAMED), |contract| {
+fn found_text(found: &ContractSummary) -> String {
+    let table = tabulate(found.contracts.iter().take(NAMED_MAX), |contract| {
         row! {
             "insights-column-company" => full_name(locale(), contract),
             "insights-column-price" => price(locale(), contract),
         }
     });
-    let mut lines = vec![String::new(), format!("{}.", found.title()), draw(table)];
-    lines.extend(found.others());
-    for (contract, why) in found.risen() {
+    let mut lines = vec![
+        String::new(),
+        format!("{}.", found.title()),
+        render_table(table),
+    ];
+    lines.extend(found.unnamed_text());
+    for (contract, why) in found.price_rises() {
         lines.push(format!(
             "{}. {why}",
             locale().text(msg!(

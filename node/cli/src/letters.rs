@@ -18,7 +18,7 @@ use allod_messages::{
     letters::{
         refusal::LetterRefusal,
         standing,
-        wording::{self, question},
+        wording::{self, question_text},
     },
     plain,
 };
@@ -30,13 +30,15 @@ use self::notices::NoticeOptions;
 use crate::{
     companies::say_how_to_address,
     terminal::{
-        CliError, Consent, Done, Explained, Session, answers,
+        CliError, CliResult, Consent, ExplainError, Session,
         error::AtPath,
-        forms::safe_list,
-        letter_files::{self, free_stem, is_folder, places, write_new},
-        new_file::{ExistingFile, NewFile},
+        formatting::safe_list,
+        letter_files::{self, find_unused_stem, is_folder, output_paths, write_new},
+        new_file::{IfExists, NewFile},
+        response,
         screen::{
-            is_json, json_or_say, lang, note, note_lines, notice, print, print_json, translate,
+            eprint_line, eprint_lines, eprint_message, is_json, lang, print, print_json,
+            print_json_or_message, translate,
         },
     },
 };
@@ -109,7 +111,7 @@ impl LetterOptions {
         session: &Session,
         new: &RequestRight,
         consent: Consent,
-    ) -> Done<bool> {
+    ) -> CliResult<bool> {
         if new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH] {
             // Before the day, only a letter can give the new address.
             return Ok(!session
@@ -141,7 +143,7 @@ impl LetterOptions {
     }
 
     /// Notes the number with the company, so that the next letter need not ask for it.
-    pub async fn remember(&self, session: &Session, company: &str) -> Done {
+    pub async fn remember(&self, session: &Session, company: &str) -> CliResult {
         let is_tenancy = self
             .contract
             .as_ref()
@@ -153,7 +155,7 @@ impl LetterOptions {
             .filter(|number| !is_tenancy && !number.is_empty())
         {
             session
-                .json(AddCompany::new(company).number(number))
+                .call_raw(AddCompany::new(company).number(number))
                 .await?;
         }
         Ok(())
@@ -170,7 +172,7 @@ pub struct FilingOptions {
     on: Option<String>,
 }
 
-pub async fn run(session: &Session, action: Action) -> Done {
+pub async fn run(session: &Session, action: Action) -> CliResult {
     let lang = lang().as_str();
     let (what, Dated { request, on }, received, by) = match action {
         Action::Send(args) => return mail::send(session, args).await,
@@ -207,12 +209,12 @@ pub async fn run(session: &Session, action: Action) -> Done {
 }
 
 /// Adds a step, and prints the request's new state.
-pub async fn add_step(session: &Session, step: AddLetterStep) -> Done {
-    tell(&session.json(step).await?)
+pub async fn add_step(session: &Session, step: AddLetterStep) -> CliResult {
+    tell(&session.call_raw(step).await?)
 }
 
 /// The request with this id, if it went by letter.
-pub async fn by_letter(session: &Session, id: &str) -> Done<Option<LetterJson>> {
+pub async fn by_letter(session: &Session, id: &str) -> CliResult<Option<LetterJson>> {
     Ok(session.call(ShowRight::new(id)).await?.letter)
 }
 
@@ -221,7 +223,7 @@ pub async fn request(
     new: &RequestRight,
     options: &LetterOptions,
     consent: Consent,
-) -> Done {
+) -> CliResult {
     let RequestRight {
         who,
         right,
@@ -247,12 +249,12 @@ pub async fn request(
         .as_ref()
         .is_some_and(|contract| contract.by.is_some())
     {
-        return tell(&session.json(letter(false, None)).await?);
+        return tell(&session.call_raw(letter(false, None)).await?);
     }
     write(session, letter, options.to.as_deref(), consent).await
 }
 
-async fn follow_up(session: &Session, what: StepKind, args: FollowUp, named: bool) -> Done {
+async fn follow_up(session: &Session, what: StepKind, args: FollowUp, named: bool) -> CliResult {
     let text = args.text.as_text();
     let lang = lang().as_str();
     let step = || {
@@ -278,21 +280,21 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     request: impl Fn(bool, Option<&str>) -> R,
     to: Option<&Path>,
     consent: Consent,
-) -> Done {
+) -> CliResult {
     let lang = lang();
-    let draft = letter_of(&session.json(request(true, None)).await?)?;
-    let place = draft.proceeding.newest();
+    let draft = letter_of(&session.call_raw(request(true, None)).await?)?;
+    let place = draft.proceeding.newest_letter_index();
     let step = &draft.proceeding.steps[place];
 
     // Check that the files can be created before anything is stored.
     let (to, stem) = target(&draft, to);
-    for (_, path) in places(to.as_deref(), &stem) {
-        NewFile::begin(&path, ExistingFile::Kept)?;
+    for (_, path) in output_paths(to.as_deref(), &stem) {
+        NewFile::create(&path, IfExists::Fail)?;
     }
 
-    if consent.has_reader() {
+    if consent.has_human_reader() {
         let letter = step.letter.clone().unwrap_or_default();
-        note(&letter.text());
+        eprint_line(&letter.text());
         for (by, to) in [
             ("email", &letter.email),
             ("post", &step.address),
@@ -304,7 +306,7 @@ async fn write<R: Request<Answer = SentRequestJson>>(
                 } else {
                     by
                 };
-                notice(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", ")));
+                eprint_message(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", ")));
             }
         }
 
@@ -313,11 +315,11 @@ async fn write<R: Request<Answer = SentRequestJson>>(
             && letter.from.len() < 3
             && place == 0
         {
-            notice("letter-how-return");
+            eprint_message("letter-how-return");
         }
 
-        note(&wording::law_note(&draft, lang));
-        note_lines(wording::warnings(&draft, lang, step));
+        eprint_line(&wording::law_note(&draft, lang));
+        eprint_lines(wording::warnings(&draft, lang, step));
         if step.what != StepKind::Complaint
             && (step.guessed || (letter.email.is_empty() && step.address.is_empty()))
         {
@@ -330,15 +332,15 @@ async fn write<R: Request<Answer = SentRequestJson>>(
 
     consent.confirm("letter-ask").await?;
     let mut stored = session
-        .json(request(false, Some(&draft.proceeding.request)))
+        .call_raw(request(false, Some(&draft.proceeding.request)))
         .await?;
     let files = save(&letter_of(&stored)?, to.as_deref())?;
     stored["files"] = files.clone().into();
-    json_or_say(&stored, msg!("letter-written", files = files.join(", ")))?;
+    print_json_or_message(&stored, msg!("letter-written", files = files.join(", ")))?;
     if is_json() || draft.over_allod {
         Ok(())
     } else {
-        print(&wording::say(
+        print(&wording::sentence(
             &draft,
             lang,
             &format!("letter-how-{}", how_to_send(&draft)),
@@ -347,15 +349,15 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     }
 }
 
-fn letter_of(answer: &Value) -> Done<LetterJson> {
-    answers::read::<RequestJson>(answer)?
+fn letter_of(answer: &Value) -> CliResult<LetterJson> {
+    response::parse::<RequestJson>(answer)?
         .letter
         .ok_or_else(|| CliError::internal("the answer has no letter"))
 }
 
 fn how_to_send(view: &LetterJson) -> &'static str {
     let proceeding = &view.proceeding;
-    let place = view.proceeding.newest();
+    let place = view.proceeding.newest_letter_index();
     match &proceeding.steps[place].letter {
         _ if standing::paper_ways(proceeding, place).is_some() => "post",
         _ if proceeding.is_in_doubt() => "doubt",
@@ -370,8 +372,8 @@ fn target(
     LetterJson { proceeding, .. }: &LetterJson,
     to: Option<&Path>,
 ) -> (Option<PathBuf>, String) {
-    let place = proceeding.newest();
-    let stem = free_stem(to, &proceeding.stem(place));
+    let place = proceeding.newest_letter_index();
+    let stem = find_unused_stem(to, &proceeding.file_stem(place));
     if standing::paper_ways(proceeding, place).is_some() && to.is_none_or(is_folder) {
         return (
             Some(to.unwrap_or(Path::new("")).join(format!("{stem}.pdf"))),
@@ -381,13 +383,13 @@ fn target(
     (to.map(Path::to_owned), stem)
 }
 
-fn save(view: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
+fn save(view: &LetterJson, to: Option<&Path>) -> CliResult<Vec<String>> {
     let proceeding = &view.proceeding;
-    let place = view.proceeding.newest();
+    let place = view.proceeding.newest_letter_index();
     let (to, stem) = target(view, to);
     let none = || CliError::usage(msg!("letter-none-written", id = proceeding.reference()));
     let letter = proceeding.steps[place].letter.as_ref().ok_or_else(none)?;
-    letter_files::save(letter, to.as_deref(), &stem, &proceeding.enclosed(place))
+    letter_files::save(letter, to.as_deref(), &stem, &proceeding.enclosures(place))
 }
 
 fn over_allod(id: &str) -> CliError {
@@ -403,7 +405,7 @@ struct LetterFilesJson<'a> {
 
 /// Handles `rights show R --to FILE`, which writes the newest letter again, or the deadline as an
 /// `.ics` file.
-pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
+pub async fn export(session: &Session, id: &str, to: &Path) -> CliResult {
     let view = by_letter(session, id)
         .await?
         .ok_or_else(|| over_allod(id))?;
@@ -411,7 +413,7 @@ pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
         let none = || CliError::usage(msg!("letter-not-running", id));
         vec![write_new(
             to,
-            &wording::ics(&view, lang()).ok_or_else(none)?,
+            &wording::calendar_event(&view, lang()).ok_or_else(none)?,
         )?]
     } else {
         save(&view, Some(to))?
@@ -421,7 +423,7 @@ pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
         request: &view.proceeding.request,
         files: &files,
     };
-    json_or_say(&answer, msg!("letter-written", files = files.join(", ")))
+    print_json_or_message(&answer, msg!("letter-written", files = files.join(", ")))
 }
 
 /// Files what a company answered to a letter. Returns false for a request that goes over Allod.
@@ -430,7 +432,7 @@ pub async fn file_answer(
     answer: &AnswerRight,
     options: &FilingOptions,
     consent: Consent,
-) -> Done<bool> {
+) -> CliResult<bool> {
     let id = &answer.id;
     let Some(view) = by_letter(session, id).await? else {
         if !options.file.is_empty() {
@@ -446,7 +448,7 @@ pub async fn file_answer(
     if let Some(reply) = options
         .reply
         .as_ref()
-        .and_then(|id| view.proceeding.reply(id))
+        .and_then(|id| view.proceeding.find_reply(id))
         .filter(|one| one.may_answer())
     {
         mail::confirm_reply(&view, reply, consent).await?;
@@ -480,14 +482,14 @@ pub async fn file_answer(
         .told(&answer.told);
 
     tell(
-        &letters::file(&session.client, &view.proceeding, step, files)
+        &letters::file_answer(&session.client, &view.proceeding, step, files)
             .await
-            .explained(session)?,
+            .explain_error(session)?,
     )
     .map(|()| true)
 }
 
-fn tell(answer: &Value) -> Done {
+fn tell(answer: &Value) -> CliResult {
     if is_json() {
         print_json(answer)
     } else {
@@ -496,7 +498,7 @@ fn tell(answer: &Value) -> Done {
 }
 
 /// Prints the state of a request, what happened so far, and what to do next.
-pub fn show(view: &LetterJson) -> Done {
+pub fn show(view: &LetterJson) -> CliResult {
     let LetterJson {
         proceeding,
         standing,
@@ -525,11 +527,12 @@ pub fn show(view: &LetterJson) -> Done {
         }
 
         for file in &step.found.files {
-            more.push(translate(wording::filed(file)));
+            more.push(translate(wording::filed_file_message(file)));
             if file.would_leave {
                 more.push(translate("node-import-would-leave"));
             }
-            let stopped = letters::stopped(file).map(|why| Failure::stopped(why, &file.name));
+            let stopped =
+                letters::stop_cause(file).map(|why| Failure::from_stopped_reader(why, &file.name));
             more.extend(stopped.map(|failure| translate(msg!(failure.id, ..failure.facts.into()))));
         }
 
@@ -547,7 +550,7 @@ pub fn show(view: &LetterJson) -> Done {
         );
     }
 
-    for reply in proceeding.arrived() {
+    for reply in proceeding.replies_by_arrival() {
         lines.push(String::new());
         lines.extend(mail::lines(view, reply));
         if proceeding.is_open(reply) {
@@ -567,7 +570,7 @@ pub fn show(view: &LetterJson) -> Done {
     lines.extend(proceeding.replies.first().map(|_| String::new()));
     lines.push(format!("{}.", wording::title(view, lang)));
     lines.extend(wording::mishap_note(view, lang));
-    lines.extend(wording::ending(view, lang));
+    lines.extend(wording::contract_end_note(view, lang));
     lines.extend(wording::clock_notes(view, lang));
     lines.extend(wording::advice(view, lang));
     let mut hows = Vec::new();
@@ -579,7 +582,7 @@ pub fn show(view: &LetterJson) -> Done {
                     standing
                         .missing
                         .iter()
-                        .map(|asked| format!("  {}", plain(&question(lang, asked)))),
+                        .map(|asked| format!("  {}", plain(&question_text(lang, asked)))),
                 );
                 hows.push("missing");
             }
@@ -587,12 +590,14 @@ pub fn show(view: &LetterJson) -> Done {
             Some(RequestState::Refused) => hows.push("complain"),
             _ => {}
         },
-        Some(NextStep::Send) if proceeding.mishap().is_some() && !proceeding.is_in_doubt() => {
+        Some(NextStep::Send)
+            if proceeding.failed_mailing().is_some() && !proceeding.is_in_doubt() =>
+        {
             hows.extend(["correct", how_to_send(view)]);
         }
         Some(NextStep::Send) => hows.push(how_to_send(view)),
         Some(NextStep::Resume) => hows.push("resume"),
-        Some(next @ (NextStep::Remind | NextStep::Complain)) if view.is_time() => {
+        Some(next @ (NextStep::Remind | NextStep::Complain)) if view.is_next_step_due() => {
             hows.extend([next.as_str(), "answer"])
         }
         _ => hows.extend(["calendar", "answer"]),
@@ -605,12 +610,12 @@ pub fn show(view: &LetterJson) -> Done {
     {
         hows.retain(|how| *how != "answer");
     }
-    if standing.state != RequestState::Draft && wording::ending(view, lang).is_some() {
+    if standing.state != RequestState::Draft && wording::contract_end_note(view, lang).is_some() {
         hows.push("ends");
     }
 
     let tried_on = proceeding
-        .mishap()
+        .failed_mailing()
         .map_or(standing.today, |mailing| mailing.day());
     let on = String::from(tried_on);
     let who = proceeding.addressee();

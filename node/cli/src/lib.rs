@@ -18,7 +18,7 @@ macro_rules! commands {
         }
 
         /// Returns the help notes of this feature's command `verb`, which has no hyphens.
-        pub fn notes(verb: &str) -> Option<$crate::terminal::notes::Notes> {
+        pub fn notes(verb: &str) -> Option<$crate::terminal::help_notes::HelpNotes> {
             $(
                 if verb.eq_ignore_ascii_case(stringify!($verb)) {
                     return Some($notes);
@@ -32,7 +32,7 @@ macro_rules! commands {
             pub async fn run(
                 self,
                 session: &$crate::terminal::Session,
-            ) -> $crate::terminal::error::Done {
+            ) -> $crate::terminal::error::CliResult {
                 let command = match self {
                     $(Self::$verb(options) => {
                         futures::FutureExt::boxed_local($run(session, options))
@@ -99,7 +99,7 @@ mod terms;
 mod threads;
 
 pub use self::assistants::mcp::serve as serve_mcp;
-use self::terminal::{Session, error::Done, notes::Notes};
+use self::terminal::{Session, error::CliResult, help_notes::HelpNotes};
 
 /// Joins the features' commands. The manual lists them in this order.
 macro_rules! features {
@@ -112,7 +112,7 @@ macro_rules! features {
 
         impl CliCommand {
             /// Runs the command. One that ends early after printing its JSON has succeeded.
-            pub async fn run(self, session: &Session) -> Done {
+            pub async fn run(self, session: &Session) -> CliResult {
                 let outcome = match self {
                     $(Self::$feature(verb) => verb.run(session).await,)+
                 };
@@ -124,14 +124,14 @@ macro_rules! features {
         }
 
         /// Returns the help notes of the command `verb`. An unknown command has empty ones.
-        pub fn notes(verb: &str) -> Notes {
+        pub fn notes(verb: &str) -> HelpNotes {
             let verb = verb.replace('-', "");
             $(
                 if let Some(notes) = $feature::notes(&verb) {
                     return notes;
                 }
             )+
-            Notes::default()
+            HelpNotes::default()
         }
     };
 }

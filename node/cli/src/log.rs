@@ -14,22 +14,26 @@ use itertools::Itertools;
 use serde_json::Value;
 
 use crate::terminal::{
-    CliError, Done, Explained, PagingArgs, Row, Session, answers,
-    arguments::Since,
-    forms::{safe_text, short_form},
-    notes::Notes,
-    screen::{has_message, is_json, lang, print, print_json, say, still_read, term, translate},
+    CliError, CliResult, ExplainError, PagingArgs, Row, Session,
+    arguments::SinceArg,
+    formatting::{safe_text, short_id},
+    help_notes::HelpNotes,
+    response,
+    screen::{
+        has_message, is_json, lang, print, print_json, print_message, require_stdout_open,
+        translate, translate_term,
+    },
 };
 
 commands! {
-    Log(LogArgs) => log, Notes::items::<EntryJson>().or::<VerifiedJson>("--verify");
+    Log(LogArgs) => log, HelpNotes::items::<EntryJson>().with_option::<VerifiedJson>("--verify");
 }
 
 #[derive(Args)]
 pub struct LogArgs {
     peer: Option<String>,
     #[command(flatten)]
-    since: Since,
+    since: SinceArg,
     #[arg(long, conflicts_with = "verify")]
     follow: bool,
     #[arg(long)]
@@ -38,35 +42,35 @@ pub struct LogArgs {
     page: PagingArgs,
 }
 
-async fn log(session: &Session, args: LogArgs) -> Done {
+async fn log(session: &Session, args: LogArgs) -> CliResult {
     if args.verify {
         return verify(session, args.peer.as_deref()).await;
     }
 
-    let request = ReadLog::new().peer(args.peer).since(args.since.read()?);
+    let request = ReadLog::new().peer(args.peer).since(args.since.parse()?);
     if args.follow {
         return follow(session, &request, &args.page).await;
     }
 
     session
-        .pages(request, &args.page)
-        .show("no-entries", row)
+        .paged_listing(request, &args.page)
+        .print("no-entries", entry_row)
         .await
 }
 
 /// This entry is written at each start, and when a market or a proof changes. It means nothing to a
 /// person, so it is hidden.
-const UNSAID: &str = "log-mailbox";
+const HIDDEN_SUMMARY_ID: &str = "log-mailbox";
 
 /// An entry's row in a table. A hidden entry has no cells.
-pub fn row(entry: &EntryJson) -> Row {
-    if entry.summary_of.id == UNSAID {
+pub fn entry_row(entry: &EntryJson) -> Row {
+    if entry.summary_of.id == HIDDEN_SUMMARY_ID {
         return Row::new();
     }
     row! {
         "column-at" => entry.at,
         "column-peer" => entry.peer,
-        "column-way" => term("way", &entry.direction),
+        "column-way" => translate_term("way", &entry.direction),
         "column-what" => summary(entry),
         "column-seq" => entry.seq,
     }
@@ -75,12 +79,12 @@ pub fn row(entry: &EntryJson) -> Row {
 /// Returns what an entry did in a few words. The node's English summary is the fallback if the
 /// catalogue has none.
 fn summary(entry: &EntryJson) -> String {
-    let english = short_form(&entry.summary);
+    let english = short_id(&entry.summary);
     if lang() == Lang::English && !english.is_empty() {
         return english;
     }
 
-    match line(&entry.summary_of) {
+    match translate_line(&entry.summary_of) {
         Some(translated) => translated,
         None if english.is_empty() => safe_text(&entry.kind),
         None => english,
@@ -88,24 +92,24 @@ fn summary(entry: &EntryJson) -> String {
 }
 
 /// Translates a line of the node, if the catalogue has its message.
-fn line(line: &LineJson) -> Option<String> {
-    has_message(&line.id).then(|| translate(msg!(line.id, ..Facts::of_map(&line.facts))))
+fn translate_line(line: &LineJson) -> Option<String> {
+    has_message(&line.id).then(|| translate(msg!(line.id, ..Facts::from_map(&line.facts))))
 }
 
 /// Prints the entries, and then new ones as they come, until the node stops.
-async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done {
+async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> CliResult {
     // Subscribe before reading the first page, so that no entry is missed in between.
-    let mut events = session.client.watch_all().await.explained(session)?;
+    let mut events = session.client.watch_all().await.explain_error(session)?;
     let mut cursor = page.after.clone();
     let mut shown = HashSet::new();
     loop {
         print_new_entries(session, request, &mut cursor, &mut shown).await?;
 
-        if events.next().await.explained(session)?.is_none() {
+        if events.next().await.explain_error(session)?.is_none() {
             return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
         }
 
-        events.forget_ready();
+        events.clear_buffered();
         // A large company lists customer by customer, with a dot in its cursors. A new entry can
         // then be on any page.
         cursor.take_if(|cursor| cursor.contains('.'));
@@ -119,12 +123,12 @@ async fn print_new_entries(
     request: &ReadLog,
     cursor: &mut Option<String>,
     shown: &mut HashSet<(String, u64)>,
-) -> Done {
+) -> CliResult {
     loop {
         let call = request.to_call().page(500, cursor.as_deref());
-        let page: Items<Value> = answers::read(&session.json(call).await?)?;
+        let page: Items<Value> = response::parse(&session.call_raw(call).await?)?;
         for json in &page.items {
-            let entry: EntryJson = answers::read(json)?;
+            let entry: EntryJson = response::parse(json)?;
             // Remembering only the highest sequence is not enough, since entries are sorted by time
             // and a clock may have been set back.
             if !shown.insert((safe_text(&entry.log), entry.seq)) {
@@ -133,11 +137,11 @@ async fn print_new_entries(
             if is_json() {
                 print_json(json)?;
             } else {
-                show_line(&entry)?;
+                print_entry_line(&entry)?;
             }
         }
 
-        still_read()?;
+        require_stdout_open()?;
         if page.next.is_none() || page.next == *cursor {
             return Ok(());
         }
@@ -145,8 +149,8 @@ async fn print_new_entries(
     }
 }
 
-fn show_line(entry: &EntryJson) -> Done {
-    let cells = row(entry);
+fn print_entry_line(entry: &EntryJson) -> CliResult {
+    let cells = entry_row(entry);
     if cells.is_empty() {
         Ok(())
     } else {
@@ -154,34 +158,34 @@ fn show_line(entry: &EntryJson) -> Done {
     }
 }
 
-async fn verify(session: &Session, peer: Option<&str>) -> Done {
+async fn verify(session: &Session, peer: Option<&str>) -> CliResult {
     // A large company has a million signatures to check.
     let json = session
-        .json_within(VerifyLogs::new().peer(peer), allod_client::IMPORT_DEADLINE)
+        .call_raw_within(VerifyLogs::new().peer(peer), allod_client::IMPORT_DEADLINE)
         .await?;
-    let answer: VerifiedJson = answers::read(&json)?;
+    let answer: VerifiedJson = response::parse(&json)?;
 
     if is_json() {
         print_json(&json)?;
     } else if answer.ok {
-        say(msg!("verify-ok", count = answer.entries))?;
+        print_message(msg!("verify-ok", count = answer.entries))?;
     } else {
         for (index, gap) in answer.gaps.iter().enumerate() {
-            let translated = answer.gaps_of.get(index).and_then(line);
-            print(&translated.unwrap_or_else(|| short_form(gap)))?;
+            let translated = answer.gaps_of.get(index).and_then(translate_line);
+            print(&translated.unwrap_or_else(|| short_id(gap)))?;
         }
     }
 
     if answer.ok {
         Ok(())
     } else {
-        Err(verdict(&answer.gaps_of))
+        Err(error_for_gaps(&answer.gaps_of))
     }
 }
 
 /// The error for these gaps. A history that is older than the peer's, or differs from it, is not
 /// damaged.
-fn verdict(gaps: &[LineJson]) -> CliError {
+fn error_for_gaps(gaps: &[LineJson]) -> CliError {
     let are_all_among =
         |ids: &[&str]| !gaps.is_empty() && gaps.iter().all(|gap| ids.contains(&gap.id.as_str()));
     if are_all_among(&[VerifiedView::OLDER_COPY]) {

@@ -17,25 +17,25 @@ use clap::{Args, Subcommand};
 use zeroize::Zeroizing;
 
 use crate::terminal::{
-    CliError, Consent, Done, PagingArgs, Session,
+    CliError, CliResult, Consent, PagingArgs, Session,
     arguments::ActionArgs,
-    asking,
     error::AtPath,
-    forms::{say_with_try, typed_duration},
-    notes::Notes,
+    formatting::{parse_duration_option, print_with_hint},
+    help_notes::HelpNotes,
+    prompt,
     row::print_table,
-    screen::{note_more, notice, remark, translate},
+    screen::{eprint_message, eprint_unless_json, print_next_page_hint, translate},
 };
 
 commands! {
-    Mail(ActionArgs<MailVerb>) => mail,
-        Notes::items::<MailboxJson>()
-            .or::<Items<MailSyncedJson>>("sync")
+    Mail(ActionArgs<MailAction>) => mail,
+        HelpNotes::items::<MailboxJson>()
+            .with_option::<Items<MailSyncedJson>>("sync")
             .example("allod mail add ana@post.example");
 }
 
 #[derive(Subcommand)]
-pub enum MailVerb {
+pub enum MailAction {
     Add(AddArgs),
     List(PagingArgs),
     Remove { address: String },
@@ -61,27 +61,27 @@ pub struct AddArgs {
     consent: Consent,
 }
 
-async fn mail(session: &Session, args: ActionArgs<MailVerb>) -> Done {
+async fn mail(session: &Session, args: ActionArgs<MailAction>) -> CliResult {
     let action = args
         .action
-        .unwrap_or_else(|| MailVerb::List(PagingArgs::default()));
+        .unwrap_or_else(|| MailAction::List(PagingArgs::default()));
     match action {
-        MailVerb::Add(args) => add(session, args).await,
-        MailVerb::List(page) => list(session, &page).await,
-        MailVerb::Sync(args) => sync::sync(session, args).await,
-        MailVerb::Remove { address } => {
+        MailAction::Add(args) => add(session, args).await,
+        MailAction::List(page) => list(session, &page).await,
+        MailAction::Sync(args) => sync::sync(session, args).await,
+        MailAction::Remove { address } => {
             let request = RemoveMailbox::new(&address);
             session
-                .order(request, msg!("mailbox-removed", mailbox = address))
+                .call_and_report(request, msg!("mailbox-removed", mailbox = address))
                 .await
         }
     }
 }
 
 /// Connects a mail account. The person confirms the servers before the password is read.
-async fn add(session: &Session, args: AddArgs) -> Done {
-    let every = typed_duration("--every", args.every.as_deref())?;
-    let ca = args.ca.as_deref().map(read_text).transpose()?;
+async fn add(session: &Session, args: AddArgs) -> CliResult {
+    let every = parse_duration_option("--every", args.every.as_deref())?;
+    let ca = args.ca.as_deref().map(read_secret_file).transpose()?;
     let lookup = FindMailServers {
         mailbox: args.address,
         imap: args.imap,
@@ -101,25 +101,25 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     // Whoever is asked sees the servers first, even with `--json`.
     let consent = args.consent;
     let show = |message: Message| {
-        if consent.is_asked() {
-            notice(message)
+        if consent.will_prompt() {
+            eprint_message(message)
         } else {
-            remark(message)
+            eprint_unless_json(message)
         }
     };
     show(msg!("mailbox-goes-to", ..facts));
     match &smtp {
         Some(smtp) => show(msg!("mailbox-sends-through", smtp)),
-        None => remark("mailbox-only-read"),
+        None => eprint_unless_json("mailbox-only-read"),
     }
 
-    remark("mailbox-promise");
+    eprint_unless_json("mailbox-promise");
     if app_password {
-        remark("mailbox-app-password");
+        eprint_unless_json("mailbox-app-password");
     }
 
     consent.confirm("mailbox-confirm").await?;
-    let password = password(args.password_file.as_deref(), &facts).await?;
+    let password = read_password(args.password_file.as_deref(), &facts).await?;
     let password = Secret::new(password.trim_end_matches(['\r', '\n']));
     let imap = if connected { None } else { Some(imap) };
     let request = AddMailbox::new(mailbox, password)
@@ -134,38 +134,38 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     } else {
         "mailbox-added"
     };
-    session.order(request, msg!(done, ..facts)).await
+    session.call_and_report(request, msg!(done, ..facts)).await
 }
 
-async fn password(file: Option<&Path>, facts: &Facts) -> Done<Zeroizing<String>> {
+async fn read_password(file: Option<&Path>, facts: &Facts) -> CliResult<Zeroizing<String>> {
     match file {
         Some(path) => {
             if others_can_read(path) {
-                remark(msg!("mailbox-file-open", path = path.display()));
+                eprint_unless_json(msg!("mailbox-file-open", path = path.display()));
             }
-            read_text(path)
+            read_secret_file(path)
         }
-        None if asking::has_terminal() => {
-            asking::hidden(translate(msg!("mailbox-ask-password", ..facts)) + " ").await
+        None if prompt::has_terminal() => {
+            prompt::ask_secret(translate(msg!("mailbox-ask-password", ..facts)) + " ").await
         }
         None => Err(CliError::usage(msg!("mailbox-no-password", ..facts))),
     }
 }
 
 /// Reads one byte more than the node takes, so that it refuses a file that was cut here.
-fn read_text(path: &Path) -> Done<Zeroizing<String>> {
+fn read_secret_file(path: &Path) -> CliResult<Zeroizing<String>> {
     File::open(path)
-        .and_then(|file| asking::read_secret(file, MAILBOX_CA_MAX_BYTES + 1))
+        .and_then(|file| prompt::read_secret(file, MAILBOX_CA_MAX_BYTES + 1))
         .at_path(path)
 }
 
-async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let mut pages = session.list(ListMailboxes::new(), page);
-    let mailboxes = pages.answer_or("mailbox-none").await?;
+async fn list(session: &Session, page: &PagingArgs) -> CliResult {
+    let mut pages = session.unpaged_listing(ListMailboxes::new(), page);
+    let mailboxes = pages.fetch_nonempty_or_end("mailbox-none").await?;
     print_table(&mailboxes, |account| {
         row! {
             "mailbox-column-address" => account.mailbox,
-            "mailbox-column-state" => translate(account.state.message()),
+            "mailbox-column-state" => translate(account.state.message_id()),
             "mailbox-column-last" => account.last,
             "mailbox-column-mails" => account.mails,
         }
@@ -175,12 +175,12 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         .iter()
         .filter(|account| account.state.is_failing())
     {
-        say_with_try(msg!(
-            format!("{}-why", account.state.message()),
+        print_with_hint(msg!(
+            format!("{}-why", account.state.message_id()),
             mailbox = &account.mailbox
         ))?;
     }
 
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }

@@ -10,18 +10,18 @@ use allod_core::{
 };
 use allod_home::logging;
 use allod_market::{
-    Ban, Carried, Config, Internet, LinkState, Market, MarketError, Operator,
+    Ban, BoardFilter, Config, Internet, LinkState, Market, MarketError, Operator,
     limits::{LINKS_MAX, ROUND_MAX},
 };
 use allod_platform::{
     home::HomeError,
     process, service,
-    signals::{Farewell, Signals},
+    signals::{ShutdownCause, Signals},
 };
 use allod_protocol::model::{
     address::is_domain,
     limits::MARKET_SCALE_MAX,
-    market::{Area, Category, IntentId, MarketUrl},
+    market::{Area, Category, MarketUrl, WishId},
     refusal::Code,
 };
 use clap::{Args, Subcommand};
@@ -30,9 +30,9 @@ use serde::Serialize;
 use tokio::time::{Instant, sleep};
 
 use crate::terminal::{
-    CliError, Done, Session,
-    forms::typed_duration,
-    screen::{end_if_json, json_or_say, print_lines, say},
+    CliError, CliResult, Session,
+    formatting::parse_duration_option,
+    screen::{end_if_json, print_json_or_message, print_lines, print_message},
 };
 
 /// How long `link` waits for the running market to try a link.
@@ -40,7 +40,7 @@ const LINK_WAIT: Duration = Duration::from_secs(5);
 
 #[derive(Subcommand)]
 pub enum OperatorCommand {
-    Serve(Box<Serve>),
+    Serve(Box<ServeArgs>),
     Ban {
         #[arg(value_name = "DOMAIN|REQUEST|URL")]
         what: Option<String>,
@@ -58,7 +58,7 @@ pub enum OperatorCommand {
 }
 
 #[derive(Args)]
-pub struct Serve {
+pub struct ServeArgs {
     #[arg(long)]
     url: String,
     #[arg(long, value_name = "IP:PORT")]
@@ -86,11 +86,11 @@ pub struct Serve {
 }
 
 /// Runs an operator's command on the market in the session's home.
-pub async fn run(session: &Session, command: OperatorCommand) -> Done {
-    let to_cli = |error| explain(session, error);
+pub async fn run(session: &Session, command: OperatorCommand) -> CliResult {
+    let to_cli = |error| market_error_to_cli(session, error);
     let open = || Operator::open(&session.home).map_err(to_cli);
     match command {
-        OperatorCommand::Serve(args) => serve(session, config(session, *args)?).await,
+        OperatorCommand::Serve(args) => serve(session, build_config(session, *args)?).await,
         OperatorCommand::Ban {
             what: Some(target),
             undo,
@@ -105,7 +105,7 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
         }
         OperatorCommand::Ban { what: None, .. } => list_bans(&open()?.bans().map_err(to_cli)?),
         OperatorCommand::Link { url } => {
-            let url = url.as_deref().map(address).transpose()?;
+            let url = url.as_deref().map(parse_market_url).transpose()?;
             let mut operator = open()?;
             if let Some(url) = url {
                 operator.link(&url).map_err(to_cli)?;
@@ -113,7 +113,7 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
             list_links(session, &operator).await
         }
         OperatorCommand::Unlink { url } => {
-            let url = address(&url)?;
+            let url = parse_market_url(&url)?;
             let mut operator = open()?;
             if !operator.unlink(&url).map_err(to_cli)? {
                 return Err(CliError::failed(
@@ -125,11 +125,11 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
         }
         OperatorCommand::Restored => {
             let boxes = open()?.restored().map_err(to_cli)?;
-            json_or_say(&RestoredJson { boxes }, "market-server-restored")
+            print_json_or_message(&RestoredJson { boxes }, "market-server-restored")
         }
         OperatorCommand::Moved => {
             open()?.moved().map_err(to_cli)?;
-            json_or_say(&MovedJson { moved: true }, "market-server-moved")
+            print_json_or_message(&MovedJson { moved: true }, "market-server-moved")
         }
     }
 }
@@ -144,17 +144,17 @@ struct MovedJson {
     moved: bool,
 }
 
-fn config(session: &Session, args: Serve) -> Done<Config> {
+fn build_config(session: &Session, args: ServeArgs) -> CliResult<Config> {
     let is_valid = |round: &Duration| (Duration::from_secs(1)..=ROUND_MAX).contains(round);
-    let round = typed_duration("--round", Some(&args.round))?.filter(is_valid);
+    let round = parse_duration_option("--round", Some(&args.round))?.filter(is_valid);
     if args.tls_key.is_some() {
         // The certificate's key must not reach a core dump.
-        process::keep_out_others().map_err(CliError::internal)?;
+        process::protect_memory().map_err(CliError::internal)?;
     }
 
     Ok(Config {
         home: session.home.clone(),
-        url: address(&args.url)?,
+        url: parse_market_url(&args.url)?,
         listen: args.listen,
         certificate: args
             .tls_cert
@@ -164,7 +164,7 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
         round: round.ok_or_else(|| CliError::usage("market-server-bad-round"))?,
         size_max_bytes: u64::from(args.size) << 20,
         scale: args.scale,
-        carried: Carried {
+        carried: BoardFilter {
             countries: args
                 .country
                 .iter()
@@ -181,7 +181,7 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
     })
 }
 
-fn parse_country(text: &str) -> Done<Area> {
+fn parse_country(text: &str) -> CliResult<Area> {
     match Area::parse(text) {
         Some(area) if area == area.country() => Ok(area),
         _ => Err(CliError::usage(msg!(
@@ -191,7 +191,7 @@ fn parse_country(text: &str) -> Done<Area> {
     }
 }
 
-fn parse_category(text: &str) -> Done<Category> {
+fn parse_category(text: &str) -> CliResult<Category> {
     Category::parse(text)
         .ok_or_else(|| CliError::usage(msg!("market-server-bad-category", name = text)))
 }
@@ -206,7 +206,7 @@ struct ReadyJson<'a> {
 }
 
 /// Runs the market until a signal stops it or one of its tasks fails.
-async fn serve(session: &Session, config: Config) -> Done {
+async fn serve(session: &Session, config: Config) -> CliResult {
     logging::start();
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
@@ -219,12 +219,12 @@ async fn serve(session: &Session, config: Config) -> Done {
         }
     };
     let stop_signal = Signals::listen()
-        .and_then(|signals| signals.farewell_of_server(reload))
+        .and_then(|signals| signals.wait_for_server_shutdown(reload))
         .map_err(CliError::internal)?;
 
     let mut market = Market::start(config, Arc::new(Internet))
         .await
-        .map_err(|error| explain(session, error))?;
+        .map_err(|error| market_error_to_cli(session, error))?;
     let listen = market.address().to_string();
 
     let ready = ReadyJson {
@@ -235,7 +235,7 @@ async fn serve(session: &Session, config: Config) -> Done {
     };
 
     // A closed stdout is no reason to stop.
-    let _ = json_or_say(
+    let _ = print_json_or_message(
         &ready,
         msg!("market-server-ready", address = &listen, name = &url),
     );
@@ -249,8 +249,8 @@ async fn serve(session: &Session, config: Config) -> Done {
     service::report_stopping();
     market.stop().await;
     match farewell {
-        Some(Farewell::Interrupted) => Err(CliError::Interrupted),
-        Some(Farewell::Asked | Farewell::Terminated) => Ok(()),
+        Some(ShutdownCause::Interrupted) => Err(CliError::Interrupted),
+        Some(ShutdownCause::Requested | ShutdownCause::Terminated) => Ok(()),
         None => Err(CliError::internal("a part of the market ended")),
     }
 }
@@ -268,24 +268,24 @@ struct LiftedJson<'a> {
 }
 
 /// Parses what is to be banned: a market's URL, a domain, or the id of a wish or its prefix.
-fn parse_ban(session: &Session, operator: &Operator, typed: &str) -> Done<Ban> {
+fn parse_ban(session: &Session, operator: &Operator, typed: &str) -> CliResult<Ban> {
     let typed = typed.to_ascii_lowercase();
     if typed.contains("://") {
-        return Ok(Ban::Origin(address(&typed)?));
+        return Ok(Ban::Origin(parse_market_url(&typed)?));
     }
     if is_domain(&typed) {
         return Ok(Ban::Domain(typed));
     }
-    if let Some(id) = IntentId::whole(&typed).or_else(|| listed_id(&typed)) {
+    if let Some(id) = WishId::parse(&typed).or_else(|| parse_hex_id(&typed)) {
         return Ok(Ban::Wish(id));
     }
-    if !typed.starts_with(IntentId::PREFIX) {
+    if !typed.starts_with(WishId::PREFIX) {
         return Err(CliError::usage(msg!("market-server-bad-ban", name = typed)));
     }
 
     let matches = operator
-        .wishes_beginning(&typed)
-        .map_err(|error| explain(session, error))?;
+        .find_wishes_by_prefix(&typed)
+        .map_err(|error| market_error_to_cli(session, error))?;
     match matches[..] {
         [id] => Ok(Ban::Wish(id)),
         _ => Err(CliError::failed(
@@ -295,25 +295,27 @@ fn parse_ban(session: &Session, operator: &Operator, typed: &str) -> Done<Ban> {
     }
 }
 
-fn add_ban(session: &Session, operator: &mut Operator, ban: &Ban) -> Done {
+fn add_ban(session: &Session, operator: &mut Operator, ban: &Ban) -> CliResult {
     let name = ban.to_string();
-    let removed = operator.ban(ban).map_err(|error| explain(session, error))?;
+    let removed = operator
+        .ban(ban)
+        .map_err(|error| market_error_to_cli(session, error))?;
 
     let answer = BanJson {
         banned: &name,
         removed: Some(removed),
     };
-    json_or_say(
+    print_json_or_message(
         &answer,
         msg!("market-server-banned", count = removed, name = &name),
     )
 }
 
-fn lift_ban(session: &Session, operator: &mut Operator, ban: &Ban) -> Done {
+fn lift_ban(session: &Session, operator: &mut Operator, ban: &Ban) -> CliResult {
     let name = ban.to_string();
     let was_banned = operator
-        .lift(ban)
-        .map_err(|error| explain(session, error))?;
+        .lift_ban(ban)
+        .map_err(|error| market_error_to_cli(session, error))?;
     if !was_banned {
         return Err(CliError::failed(
             Code::NotFound,
@@ -321,19 +323,19 @@ fn lift_ban(session: &Session, operator: &mut Operator, ban: &Ban) -> Done {
         ));
     }
 
-    json_or_say(
+    print_json_or_message(
         &LiftedJson { lifted: &name },
         msg!("market-server-lifted", name = &name),
     )
 }
 
 /// Reads an id as a board lists it.
-fn listed_id(hex: &str) -> Option<IntentId> {
+fn parse_hex_id(hex: &str) -> Option<WishId> {
     let bytes = data_encoding::HEXLOWER.decode(hex.as_bytes()).ok()?;
-    Some(IntentId::from_bytes(bytes.try_into().ok()?))
+    Some(WishId::from_bytes(bytes.try_into().ok()?))
 }
 
-fn list_bans(bans: &[String]) -> Done {
+fn list_bans(bans: &[String]) -> CliResult {
     let items: Items<_> = bans
         .iter()
         .map(|banned| BanJson {
@@ -344,7 +346,7 @@ fn list_bans(bans: &[String]) -> Done {
     end_if_json(&items)?;
 
     if bans.is_empty() {
-        say("market-server-no-bans")
+        print_message("market-server-no-bans")
     } else {
         print_lines(bans)
     }
@@ -357,11 +359,13 @@ struct LinkJson<'a> {
 }
 
 /// Prints the links, once the running market has tried each.
-async fn list_links(session: &Session, operator: &Operator) -> Done {
+async fn list_links(session: &Session, operator: &Operator) -> CliResult {
     let deadline = Instant::now() + LINK_WAIT;
     let is_gossiping = Operator::is_gossiping(&session.home);
     let links = loop {
-        let links = operator.links().map_err(|error| explain(session, error))?;
+        let links = operator
+            .links()
+            .map_err(|error| market_error_to_cli(session, error))?;
         let are_all_tried = links.iter().all(|link| link.state.is_some());
         if !is_gossiping || are_all_tried || Instant::now() >= deadline {
             break links;
@@ -378,11 +382,11 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
     });
     end_if_json(&Items::from_iter(states.clone()))?;
     if links.is_empty() {
-        return say("market-server-no-links");
+        return print_message("market-server-no-links");
     }
 
     for LinkJson { market, state } in states {
-        say(msg!(
+        print_message(msg!(
             "market-server-link",
             state = if is_gossiping { state } else { "idle" },
             name = market
@@ -392,18 +396,18 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
 }
 
 /// Parses a market's URL into its canonical form, so that a prompt names what will be contacted.
-pub fn address(typed: &str) -> Done<MarketUrl> {
+pub fn parse_market_url(typed: &str) -> CliResult<MarketUrl> {
     MarketUrl::parse(typed).ok_or_else(|| NodeRefusal::BadMarket {}.into())
 }
 
-fn explain(session: &Session, error: MarketError) -> CliError {
+fn market_error_to_cli(session: &Session, error: MarketError) -> CliError {
     let home = session.home.display();
     let (code, message) = match error {
         MarketError::Home(HomeError::InUse { .. }) => {
             (Code::Conflict, msg!("market-server-running", home))
         }
         MarketError::Home(error) => return Failure::from(error).into(),
-        MarketError::NodesHome => (Code::Conflict, msg!("market-server-other-home", home)),
+        MarketError::NodeHome => (Code::Conflict, msg!("market-server-other-home", home)),
         MarketError::NoMarket => (Code::NotFound, msg!("market-server-no-home", home)),
         MarketError::OtherUrl(url) => (
             Code::Conflict,

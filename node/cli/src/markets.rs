@@ -10,19 +10,19 @@ use allod_protocol::model::{limits::MARKETS_MAX, refusal::Code};
 use clap::{Args, Subcommand};
 
 use crate::{
-    market_server::{self, OperatorCommand, address},
+    market_server::{self, OperatorCommand, parse_market_url},
     terminal::{
-        CliError, Consent, Done, PagingArgs, Row, Session,
-        notes::Notes,
+        CliError, CliResult, Consent, PagingArgs, Row, Session,
+        help_notes::HelpNotes,
         row::print_table,
-        screen::{is_json, note_more, remark, say, translate},
+        screen::{eprint_unless_json, is_json, print_message, print_next_page_hint, translate},
     },
 };
 
 commands! {
     Market(MarketArgs) => market,
-        Notes::items::<MarketJson>().example("allod market add market.example");
-    Markets(PagingArgs) => markets, Notes::items::<MarketJson>();
+        HelpNotes::items::<MarketJson>().example("allod market add market.example");
+    Markets(PagingArgs) => markets, HelpNotes::items::<MarketJson>();
 }
 
 #[derive(Args)]
@@ -33,7 +33,7 @@ pub struct MarketArgs {
 
 #[derive(Subcommand)]
 enum Action {
-    Add(Add),
+    Add(AddArgs),
     Remove {
         url: String,
     },
@@ -56,7 +56,7 @@ impl MarketArgs {
 }
 
 #[derive(Args)]
-struct Add {
+struct AddArgs {
     url: String,
     #[arg(long, value_name = "CATEGORY", num_args = 1.., value_delimiter = ',')]
     sell: Vec<String>,
@@ -68,24 +68,24 @@ struct Add {
     consent: Consent,
 }
 
-pub async fn market(session: &Session, args: MarketArgs) -> Done {
+pub async fn market(session: &Session, args: MarketArgs) -> CliResult {
     match args.action {
         Action::Add(args) => add(session, args).await,
         Action::Operator(command) => market_server::run(session, command).await,
-        Action::Remove { url } => remove(session, &address(&url)?.to_string()).await,
+        Action::Remove { url } => remove(session, &parse_market_url(&url)?.to_string()).await,
         Action::Follow { peer, consent } => follow(session, &peer, consent).await,
         Action::Lost => {
             let page = PagingArgs::default();
             session
-                .list(ListLostBoxes::new(), &page)
-                .show("markets-lost-none", lost_row)
+                .unpaged_listing(ListLostBoxes::new(), &page)
+                .print("markets-lost-none", lost_row)
                 .await
         }
     }
 }
 
 /// Starts to use the markets that a peer uses, after a confirmation.
-async fn follow(session: &Session, peer: &str, consent: Consent) -> Done {
+async fn follow(session: &Session, peer: &str, consent: Consent) -> CliResult {
     let mut markets = session.call(ShowPeer::new(peer)).await?.other_markets;
     if markets.is_empty() {
         return Err(CliError::failed(
@@ -96,18 +96,18 @@ async fn follow(session: &Session, peer: &str, consent: Consent) -> Done {
     markets.truncate(MARKETS_MAX);
 
     let market = markets.join(", ");
-    let consent = consent.required_by_node(session).await?;
-    remark("markets-sees");
+    let consent = consent.require_node_and_obtainable(session).await?;
+    eprint_unless_json("markets-sees");
     consent
         .confirm(msg!("markets-follow-ask", market = &market, peer))
         .await?;
 
     let left_out = session
-        .answer(FollowMarkets::new(peer, markets.clone()))
+        .call_or_print_json(FollowMarkets::new(peer, markets.clone()))
         .await?
         .other_markets;
     markets.retain(|market| !left_out.contains(market));
-    say(msg!("markets-followed", market = markets.join(", "), peer))
+    print_message(msg!("markets-followed", market = markets.join(", "), peer))
 }
 
 fn lost_row(lost_box: &LostBoxJson) -> Row {
@@ -119,8 +119,9 @@ fn lost_row(lost_box: &LostBoxJson) -> Row {
 }
 
 /// Removes a market, and says which peers, grants and counter codes that affects.
-async fn remove(session: &Session, market: &str) -> Done {
-    let remove = || session.order(RemoveMarket::new(market), msg!("markets-removed", market));
+async fn remove(session: &Session, market: &str) -> CliResult {
+    let remove =
+        || session.call_and_report(RemoveMarket::new(market), msg!("markets-removed", market));
     if is_json() {
         return remove().await;
     }
@@ -130,15 +131,15 @@ async fn remove(session: &Session, market: &str) -> Done {
     let peers = session.call(ListPeers::new()).await?.items;
     let given_grants = ListGrants::new().direction(GrantDirection::Given);
     let given = session
-        .pages(given_grants, &PagingArgs::default())
-        .all()
+        .paged_listing(given_grants, &PagingArgs::default())
+        .fetch_all()
         .await?;
     let codes = session.call(ListCodes::new()).await?.items;
     remove().await?;
 
     let peers_after = session.call(ListPeers::new()).await?.items;
-    let still_read = markets::still_read(&peers_after, market);
-    let cut_off = markets::cut_off(&peers, &peers_after, market);
+    let still_read = markets::peers_still_read(&peers_after, market);
+    let cut_off = markets::peers_cut_off(&peers, &peers_after, market);
     let holders = markets::holders(&cut_off, &peers, &given);
     for (id, names) in [
         ("markets-still-read", still_read),
@@ -147,20 +148,20 @@ async fn remove(session: &Session, market: &str) -> Done {
         ("markets-cut-off-lent", holders),
     ] {
         if !names.is_empty() {
-            say(msg!(id, peers = some_of(&names)))?;
+            print_message(msg!(id, peers = abbreviate_names(&names)))?;
         }
     }
 
     crate::codes::warn_of_dead_codes(markets::codes_only_at(&codes, market))?;
     if markets::sells_at(&own_markets, market) {
-        say("markets-removed-selling")
+        print_message("markets-removed-selling")
     } else {
         Ok(())
     }
 }
 
 /// Joins the first ten names, since a company may have thousands of customers.
-fn some_of(names: &[String]) -> String {
+fn abbreviate_names(names: &[String]) -> String {
     const NAMED_MAX: usize = 10;
     if names.len() > NAMED_MAX {
         format!("{}, … ({})", names[..NAMED_MAX].join(", "), names.len())
@@ -188,21 +189,21 @@ fn incomplete_selling_error(market: &str, sell: &[String], area: &[String]) -> C
     }
 }
 
-async fn add(session: &Session, args: Add) -> Done {
-    let Add {
+async fn add(session: &Session, args: AddArgs) -> CliResult {
+    let AddArgs {
         url,
         sell,
         area,
         proxy,
         consent,
     } = args;
-    let market = address(&url)?.to_string();
+    let market = parse_market_url(&url)?.to_string();
     if sell.is_empty() != area.is_empty() {
         return Err(incomplete_selling_error(&market, &sell, &area));
     }
 
-    let consent = consent.required_by_node(session).await?;
-    remark(if proxy.is_some() {
+    let consent = consent.require_node_and_obtainable(session).await?;
+    eprint_unless_json(if proxy.is_some() {
         "markets-sees-proxy"
     } else {
         "markets-sees"
@@ -222,48 +223,48 @@ async fn add(session: &Session, args: Add) -> Done {
         areas: area,
         proxy,
     };
-    session.order(request, msg!(done, market)).await
+    session.call_and_report(request, msg!(done, market)).await
 }
 
-async fn markets(session: &Session, page: PagingArgs) -> Done {
-    let mut pages = session.list(ListMarkets::new(), &page);
-    let markets = pages.answer().await?;
+async fn markets(session: &Session, page: PagingArgs) -> CliResult {
+    let mut pages = session.unpaged_listing(ListMarkets::new(), &page);
+    let markets = pages.fetch_or_print_json().await?;
 
     // Only the whole list shows which of the peers' markets are not ours.
-    let is_whole = page.after.is_none() && pages.rest().is_none();
+    let is_whole = page.after.is_none() && pages.next_cursor().is_none();
     let peers = if is_whole {
         session.call(ListPeers::new()).await?.items
     } else {
         Vec::new()
     };
-    let by_invitation = markets::by_invitation(&markets, &peers);
+    let by_invitation = markets::named_by_invitations(&markets, &peers);
 
     if markets.is_empty() {
-        say(if by_invitation.is_empty() {
+        print_message(if by_invitation.is_empty() {
             "markets-none"
         } else {
             "markets-none-own"
         })?;
         for market in markets::shipped() {
-            say(msg!("markets-suggested", market = market.as_str()))?;
+            print_message(msg!("markets-suggested", market = market.as_str()))?;
         }
     } else {
-        print_table(&markets, row)?;
+        print_table(&markets, market_row)?;
     }
 
     for (market, names) in &by_invitation {
-        say(msg!(
+        print_message(msg!(
             "markets-by-invitation",
-            peers = some_of(names),
+            peers = abbreviate_names(names),
             market = market.as_text()
         ))?;
     }
 
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
-fn row(market: &MarketJson) -> Row {
+fn market_row(market: &MarketJson) -> Row {
     let state = if market.online {
         "markets-answers"
     } else {

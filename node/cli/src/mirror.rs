@@ -5,25 +5,25 @@ use std::path::{Path, PathBuf};
 use allod_api::{
     MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, Request, SetMirror, ShowMirror, Text,
 };
-use allod_client::shards::listed;
+use allod_client::shards::format_shards;
 use allod_platform::file::others_can_read;
 use clap::Subcommand;
 
 use crate::{
     files::read_at_most,
     terminal::{
-        Done, Session,
+        CliResult, Session,
         arguments::ActionArgs,
-        forms::say_with_try,
-        notes::Notes,
-        screen::{remark, say},
+        formatting::print_with_hint,
+        help_notes::HelpNotes,
+        screen::{eprint_unless_json, print_message},
     },
 };
 
 commands! {
     Mirror(ActionArgs<Action>) => mirror,
-        Notes::json::<MirrorJson>()
-            .or::<MirrorRemovedJson>("remove")
+        HelpNotes::json::<MirrorJson>()
+            .with_option::<MirrorRemovedJson>("remove")
             .example("allod mirror set --url-file db.url");
 }
 
@@ -44,7 +44,7 @@ pub enum Action {
     },
 }
 
-async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
+async fn mirror(session: &Session, args: ActionArgs<Action>) -> CliResult {
     let request = match args.action {
         None => ShowMirror::new().to_call(),
         Some(Action::Set { url_file, yes }) => SetMirror::new(read_url(&url_file)?)
@@ -54,59 +54,61 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
             let request = RemoveMirror {
                 copies_are_gone: yes,
             };
-            return print_removed(&session.answer(request).await?);
+            return print_removed(&session.call_or_print_json(request).await?);
         }
     };
-    print_mirror(session.answer(request).await?)
+    print_mirror(session.call_or_print_json(request).await?)
 }
 
 /// Says that the mirror is removed, and whether its database still holds copies.
-fn print_removed(removed: &MirrorRemovedJson) -> Done {
-    say("mirror-removed")?;
+fn print_removed(removed: &MirrorRemovedJson) -> CliResult {
+    print_message("mirror-removed")?;
     if !removed.waiting.is_empty() {
         let count = removed.waiting.len();
-        let shards = listed(&removed.waiting);
-        say_with_try(msg!("mirror-waiting", count, shards))?;
+        let shards = format_shards(&removed.waiting);
+        print_with_hint(msg!("mirror-waiting", count, shards))?;
     }
 
     if removed.left_copies {
-        say("mirror-left")?;
+        print_message("mirror-left")?;
     } else if removed.waiting.is_empty() {
-        say("mirror-emptied")?;
+        print_message("mirror-emptied")?;
     }
     Ok(())
 }
 
-fn print_mirror(mirror: MirrorJson) -> Done {
+fn print_mirror(mirror: MirrorJson) -> CliResult {
     if mirror.left_copies == Some(true) {
-        say("mirror-left")?;
+        print_message("mirror-left")?;
     }
 
-    say(msg!("mirror-place", database = mirror.database))?;
+    print_message(msg!("mirror-place", database = mirror.database))?;
     match mirror.fault {
-        Some(fault) => say_with_try(msg!(
+        Some(fault) => print_with_hint(msg!(
             "mirror-down",
             fault,
             sqlstate = mirror.sqlstate.as_text()
         ))?,
-        None if mirror.state == MirrorState::Unreviewed => say_with_try("mirror-state-unreviewed")?,
-        None => say(format!("mirror-state-{}", mirror.state))?,
+        None if mirror.state == MirrorState::Unreviewed => {
+            print_with_hint("mirror-state-unreviewed")?
+        }
+        None => print_message(format!("mirror-state-{}", mirror.state))?,
     }
 
     if mirror.due > 0 {
-        say(msg!("mirror-due", count = mirror.due))?;
+        print_message(msg!("mirror-due", count = mirror.due))?;
     }
     if mirror.locked > 0 {
-        say_with_try(msg!("mirror-locked", count = mirror.locked))?;
+        print_with_hint(msg!("mirror-locked", count = mirror.locked))?;
     }
     Ok(())
 }
 
 /// Reads the URL, and warns if other users can read it too.
-fn read_url(path: &Path) -> Done<String> {
+fn read_url(path: &Path) -> CliResult<String> {
     let bytes = read_at_most(path, FILE_MAX_BYTES)?;
     if others_can_read(path) {
-        remark(msg!("mirror-file-open", path = path.display()));
+        eprint_unless_json(msg!("mirror-file-open", path = path.display()));
     }
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }

@@ -32,44 +32,46 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::{
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        CliError, Done, Explained, Row, Session, answers,
+        CliError, CliResult, ExplainError, Row, Session,
         arguments::{self, ActionArgs, NewPassphraseArgs, NoArgs, ServiceAction},
-        asking::{self, Source, passphrase_question},
-        forms::{safe_text, say_with_try},
-        notes::Notes,
+        formatting::{print_with_hint, safe_text},
+        help_notes::HelpNotes,
+        prompt::{self, PassphraseSource, passphrase_question},
+        response,
         row::print_table,
         screen::{
-            has_message, is_json, json_or_say, lang, notice, print, print_json, print_properties,
-            say, say_apart, still_read, term, translate, two_lines,
+            eprint_message, has_message, is_json, lang, print, print_json, print_json_or_message,
+            print_message, print_paragraph, print_properties, require_stdout_open, translate,
+            translate_term, translate_with_hint,
         },
         service,
     },
 };
 
 commands! {
-    Init(InitArgs) => init, Notes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);
-    Open(arguments::Open) => open::open, Notes::json::<OpenedJson>();
+    Init(InitArgs) => init, HelpNotes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);
+    Open(arguments::OpenArgs) => open::open, HelpNotes::json::<OpenedJson>();
     Start(start::StartArgs) => start::start,
-        Notes::keys(r#"{"ready":true,"listen":[…],"socket","started","vault"}"#);
-    Run(RunArgs) => started_apart,
-        Notes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket","gateway"?,"role"}"#);
-    Status(NoArgs) => status, Notes::json::<StatusJson>().reminding();
-    Stop(NoArgs) => stop, Notes::json::<StoppedJson>();
-    Lock(NoArgs) => lock, Notes::json::<VaultJson>();
-    Unlock(UnlockArgs) => unlock, Notes::json::<VaultJson>().reminding();
+        HelpNotes::keys(r#"{"ready":true,"listen":[…],"socket","started","vault"}"#);
+    Run(RunArgs) => run_by_program,
+        HelpNotes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket","gateway"?,"role"}"#);
+    Status(NoArgs) => status, HelpNotes::json::<StatusJson>().with_ask_reminder();
+    Stop(NoArgs) => stop, HelpNotes::json::<StoppedJson>();
+    Lock(NoArgs) => lock, HelpNotes::json::<VaultJson>();
+    Unlock(UnlockArgs) => unlock, HelpNotes::json::<VaultJson>().with_ask_reminder();
     Service(ActionArgs<ServiceAction>) => service::service,
-        Notes::keys(r#"{"installed","running","file"}"#).example("allod service status");
-    Demo(DemoArgs) => started_apart,
-        Notes::keys(concat!(
+        HelpNotes::keys(r#"{"installed","running","file"}"#).example("allod service status");
+    Demo(DemoArgs) => run_by_program,
+        HelpNotes::keys(concat!(
             r#"{"steps","pages"?:{"ana","shop"},"homes"?,"next"}; "#,
             r#"customer: {"home","name","words":[6]}"#
         ));
-    Doctor(DoctorArgs) => doctor, Notes::json::<DoctorJson>();
+    Doctor(DoctorArgs) => doctor, HelpNotes::json::<DoctorJson>();
 }
 
-async fn started_apart<A>(_: &Session, _: A) -> Done {
+async fn run_by_program<A>(_: &Session, _: A) -> CliResult {
     unreachable!("`program::start` runs these verbs itself, since they need threads of their own")
 }
 
@@ -81,34 +83,34 @@ pub struct InitArgs {
     #[arg(long)]
     name: Option<String>,
     #[arg(long, default_value = "person")]
-    kind: Kind,
+    kind: KindArg,
     #[command(flatten)]
     passphrase: NewPassphraseArgs,
 }
 
 #[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
+pub enum KindArg {
     Person,
     #[value(alias = "vendor")]
     Company,
 }
 
 /// Creates a home, and prints its recovery phrase.
-async fn init(session: &Session, args: InitArgs) -> Done {
+async fn init(session: &Session, args: InitArgs) -> CliResult {
     let home = session.home.display().to_string();
     // This is checked before the passphrase prompt.
-    allod_home::init::confirm_free(&session.home)?;
+    allod_home::init::require_available(&session.home)?;
 
-    let kind = if args.kind == Kind::Company {
-        NodeKind::Vendor
+    let kind = if args.kind == KindArg::Company {
+        NodeKind::Company
     } else {
         NodeKind::Person
     };
     let name = match args.name {
         Some(name) => name,
-        None => own_name(kind).await?,
+        None => ask_own_name(kind).await?,
     };
-    let passphrase = asking::new_passphrase(args.passphrase.source()?.as_ref()).await?;
+    let passphrase = prompt::read_new_passphrase(args.passphrase.source()?.as_ref()).await?;
 
     let options = InitOptions {
         home: session.home.clone(),
@@ -123,23 +125,24 @@ async fn init(session: &Session, args: InitArgs) -> Done {
             "init-phrase"
         };
         // If the phrase can't be printed, no home is made.
-        show_new(created, args.kind, &home, phrase_intro)
-            .and_then(|()| still_read())
+        print_new_home(created, args.kind, &home, phrase_intro)
+            .and_then(|()| require_stdout_open())
             .map_err(|_| CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home)))
     })
 }
 
 /// Asks for the name that peers will see. Without a terminal, uses `$USER`.
-async fn own_name(kind: NodeKind) -> Done<String> {
-    if !asking::has_terminal() {
+async fn ask_own_name(kind: NodeKind) -> CliResult<String> {
+    if !prompt::has_terminal() {
         return process::user_name().ok_or_else(|| CliError::usage("cli-no-own-name"));
     }
     loop {
-        let typed = asking::line(translate(msg!("init-ask-name", kind = kind.as_str()))).await?;
-        if let Some(name) = config::own_name(&typed) {
+        let typed =
+            prompt::ask_line(translate(msg!("init-ask-name", kind = kind.as_str()))).await?;
+        if let Some(name) = config::normalize_own_name(&typed) {
             return Ok(name);
         }
-        notice("init-ask-name-again");
+        eprint_message("init-ask-name-again");
     }
 }
 
@@ -151,7 +154,12 @@ struct NewHomeJson<'a> {
     home: &'a str,
 }
 
-fn show_new(created: &allod_home::Initialised, kind: Kind, home: &str, phrase_intro: &str) -> Done {
+fn print_new_home(
+    created: &allod_home::Initialised,
+    kind: KindArg,
+    home: &str,
+    phrase_intro: &str,
+) -> CliResult {
     let words = created.phrase.split_whitespace().collect_vec();
     if is_json() {
         return print_json(&NewHomeJson {
@@ -162,8 +170,8 @@ fn show_new(created: &allod_home::Initialised, kind: Kind, home: &str, phrase_in
         });
     }
 
-    say(msg!("init-done", name = &created.name, home))?;
-    say_apart(phrase_intro)?;
+    print_message(msg!("init-done", name = &created.name, home))?;
+    print_paragraph(phrase_intro)?;
     for (row, row_words) in words.chunks(4).enumerate() {
         let mut numbered = row_words
             .iter()
@@ -172,12 +180,12 @@ fn show_new(created: &allod_home::Initialised, kind: Kind, home: &str, phrase_in
         print(numbered.join(" ").trim_end())?;
     }
 
-    say_apart("init-backup")?;
-    if kind == Kind::Company {
-        say_apart("restore-key-init")?;
-        return say_apart("init-next-vendor");
+    print_paragraph("init-backup")?;
+    if kind == KindArg::Company {
+        print_paragraph("restore-key-init")?;
+        return print_paragraph("init-next-vendor");
     }
-    say_apart("init-next")
+    print_paragraph("init-next")
 }
 
 #[derive(Args)]
@@ -223,8 +231,8 @@ pub enum DemoAction {
     Host,
 }
 
-async fn status(session: &Session, _: NoArgs) -> Done {
-    let status = session.answer(ShowStatus::new()).await?;
+async fn status(session: &Session, _: NoArgs) -> CliResult {
+    let status = session.call_or_print_json(ShowStatus::new()).await?;
     print_status_summary(&status)?;
     print_properties(&status_properties(&status))?;
 
@@ -235,9 +243,9 @@ async fn status(session: &Session, _: NoArgs) -> Done {
 }
 
 /// Prints that the node is up, and anything about it that needs attention.
-fn print_status_summary(status: &StatusJson) -> Done {
-    let up = time_text::show_duration(Duration::from_secs(status.uptime_s), lang());
-    say(msg!(
+fn print_status_summary(status: &StatusJson) -> CliResult {
+    let up = time_text::format_duration(Duration::from_secs(status.uptime_s), lang());
+    print_message(msg!(
         "status-up",
         name = &status.name,
         version = &status.version,
@@ -248,26 +256,26 @@ fn print_status_summary(status: &StatusJson) -> Done {
     let shard = facts!(shard = status.shard, role = status.role.as_str());
 
     if let Some(since) = status.database_awaited_since {
-        say(msg!("status-database-awaited", since, ..shard))?;
+        print_message(msg!("status-database-awaited", since, ..shard))?;
     } else if is_of_shard {
-        say(msg!("status-shard", ..shard))?;
+        print_message(msg!("status-shard", ..shard))?;
     } else if status.vault == VaultState::Sealed {
-        say("status-sealed")?;
+        print_message("status-sealed")?;
     }
 
     if !status.older_than.is_empty() {
-        say_with_try(msg!(
+        print_with_hint(msg!(
             "doctor-peers-older",
             peers = status.older_than.join(", ")
         ))?;
     }
 
-    let problem = shown::last_problem(status.last_problem.as_ref());
+    let problem = descriptions::describe_problem(status.last_problem.as_ref());
     if !problem.is_empty() {
-        say(msg!("status-problem", problem))?;
+        print_message(msg!("status-problem", problem))?;
     }
 
-    crate::reach::say_known(status.outside.as_ref(), status.reach != NodeReach::None)
+    crate::reach::print_outside_status(status.outside.as_ref(), status.reach != NodeReach::None)
 }
 
 /// The node's addresses, counts and sizes. A locked node cannot count, and those stay empty.
@@ -303,7 +311,7 @@ fn status_properties(status: &StatusJson) -> Row {
     row! {
         "column-addresses" => status.listen,
         "status-announced" => status.announce,
-        "status-reach" => is_serving.then(|| term("status-reach", &status.reach)),
+        "status-reach" => is_serving.then(|| translate_term("status-reach", &status.reach)),
         "gateway-label" => status.gateway,
         "status-records" => records,
         "status-grants" => grants,
@@ -316,27 +324,27 @@ fn status_properties(status: &StatusJson) -> Row {
 }
 
 /// Prints a table of the first peers, and a warning for each that may have lost the relationship.
-async fn print_first_peers(session: &Session) -> Done {
-    let answer = match session.try_json(ListPeers::new()).await {
-        Err(error) if error.wants_passphrase() => return say("agent-status"),
-        other => other.explained(session)?,
+async fn print_first_peers(session: &Session) -> CliResult {
+    let answer = match session.try_call_raw(ListPeers::new()).await {
+        Err(error) if error.needs_passphrase() => return print_message("agent-status"),
+        other => other.explain_error(session)?,
     };
-    let peers = answers::items(&answer)?;
+    let peers = response::parse_items(&answer)?;
 
     print("")?;
-    print_table(peers.iter().take(PEERS_SHOWN), crate::peers::row)?;
+    print_table(peers.iter().take(PEERS_SHOWN), crate::peers::peer_row)?;
     peers
         .iter()
         .filter(|peer| peer.state != PeerState::Closed)
-        .try_for_each(shown::say_unrecognised)
+        .try_for_each(descriptions::warn_if_unrecognised)
 }
 
-async fn stop(session: &Session, _: NoArgs) -> Done {
-    session.order(Stop::new(), "stop-done").await
+async fn stop(session: &Session, _: NoArgs) -> CliResult {
+    session.call_and_report(Stop::new(), "stop-done").await
 }
 
-async fn lock(session: &Session, _: NoArgs) -> Done {
-    session.order(Lock::new(), "lock-done").await
+async fn lock(session: &Session, _: NoArgs) -> CliResult {
+    session.call_and_report(Lock::new(), "lock-done").await
 }
 
 #[derive(Args)]
@@ -347,38 +355,38 @@ pub struct UnlockArgs {
     from_phrase: bool,
 }
 
-async fn unlock(session: &Session, args: UnlockArgs) -> Done {
+async fn unlock(session: &Session, args: UnlockArgs) -> CliResult {
     if args.from_phrase {
-        let phrase = asking::phrase(None).await?;
+        let phrase = prompt::read_recovery_phrase(None).await?;
         let request = Unlock::new().phrase(Secret::new(phrase.trim()));
-        return session.order(request, "unlock-done").await;
+        return session.call_and_report(request, "unlock-done").await;
     }
 
     let answer = unlock_with_passphrase(session, args.passphrase_file.as_deref()).await?;
-    json_or_say(&answer, "unlock-done")
+    print_json_or_message(&answer, "unlock-done")
 }
 
 /// Unlocks the node with the passphrase from this file or from a prompt, if it needs one. Returns
 /// the node's answer.
-async fn unlock_with_passphrase(session: &Session, file: Option<&Path>) -> Done<Value> {
+async fn unlock_with_passphrase(session: &Session, file: Option<&Path>) -> CliResult<Value> {
     // Try without a passphrase first, since the home may not have one.
     if file.is_none() {
-        match session.try_json(Unlock::new()).await {
-            Err(ClientError::Answered(error)) if error.code == Code::Locked => {}
-            outcome => return outcome.explained(session),
+        match session.try_call_raw(Unlock::new()).await {
+            Err(ClientError::Rejected(error)) if error.code == Code::Locked => {}
+            outcome => return outcome.explain_error(session),
         }
     }
 
-    let source = Source::find(file)?;
+    let source = PassphraseSource::find(file)?;
     let passphrase = source.read(passphrase_question(session)).await?;
     let client = session
         .client
-        .having_read_a_file(matches!(source, Source::File(_)));
+        .with_passphrase_from_file(matches!(source, PassphraseSource::File(_)));
     let request = Unlock::new().passphrase(Secret::new(&passphrase));
     client
         .call(request.to_call().untyped())
         .await
-        .explained(session)
+        .explain_error(session)
 }
 
 #[derive(Args)]
@@ -388,22 +396,22 @@ pub struct DoctorArgs {
 }
 
 /// Runs the node's checks. If no node runs, it runs those that need none.
-async fn doctor(session: &Session, args: DoctorArgs) -> Done {
-    let answer = match session.try_json(RunDoctor::new()).await {
+async fn doctor(session: &Session, args: DoctorArgs) -> CliResult {
+    let answer = match session.try_call_raw(RunDoctor::new()).await {
         Err(ClientError::NotRunning) if session.has_home() => {
             let home = session.home.clone();
             let checks =
                 blocking(move || Ok([examine_offline(&home), examine_defences()].concat())).await?;
-            answers::to_json(&report(checks))?
+            response::to_json(&report(checks))?
         }
-        other => other.explained(session)?,
+        other => other.explain_error(session)?,
     };
 
-    let checks = &answers::read::<DoctorJson>(&answer)?.checks;
+    let checks = &response::parse::<DoctorJson>(&answer)?.checks;
     if is_json() {
         print_json(&answer)?;
     } else {
-        checks.iter().try_for_each(say_check)?;
+        checks.iter().try_for_each(print_check)?;
     }
 
     let failed = checks.iter().filter(|check| !check.ok).collect_vec();
@@ -449,9 +457,9 @@ fn is_damage(check: &CheckJson) -> bool {
 }
 
 /// Prints a check's name, whether it passed, what was found, and what to do.
-fn say_check(check: &CheckJson) -> Done {
+fn print_check(check: &CheckJson) -> CliResult {
     let (detail, hint) = if has_message(&check.id) {
-        two_lines(msg!(check.id, ..Facts::of_map(&check.facts)))
+        translate_with_hint(msg!(check.id, ..Facts::from_map(&check.facts)))
     } else {
         (safe_text(&check.detail), safe_text(&check.r#try))
     };
@@ -463,7 +471,11 @@ fn say_check(check: &CheckJson) -> Done {
         "check-ok"
     };
 
-    say(msg!(id, name = term("check", &check.name), detail))?;
+    print_message(msg!(
+        id,
+        name = translate_term("check", &check.name),
+        detail
+    ))?;
     if check.needs_action() && !hint.is_empty() {
         print(&format!("    {}{hint}", translate("label-try")))?;
     }

@@ -1,6 +1,6 @@
 //! Invitations, and the pairing of two nodes.
 
-pub(crate) mod pictures;
+pub(crate) mod qr_output;
 
 use std::{
     io::{self, Read},
@@ -18,7 +18,7 @@ use allod_formats::qr;
 use allod_messages::Lang;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
-    peer::{pairing::invitation::read_invitation, platform::Platform},
+    peer::{pairing::invitation::parse_scanned, platform::Platform},
     step::command::Delivery,
 };
 use clap::{Args, Subcommand};
@@ -26,41 +26,44 @@ use itertools::Itertools;
 use serde::Serialize;
 use tokio::{fs::File, io::AsyncReadExt, task::spawn_blocking};
 
-use self::pictures::Pictures;
+use self::qr_output::QrOutput;
 use crate::{
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        CliError, Consent, Done, Session,
+        CliError, CliResult, Consent, Session,
         arguments::ListingArgs,
-        asking::{self, ask_yes_no},
+        cancel_interrupted_command,
         error::{AtPath, Failure},
-        forms::{self, fit_cell, safe_text, say_with_try, typed_duration, typed_purpose},
-        give_up,
-        notes::Notes,
+        formatting::{
+            self, fit_cell, parse_duration_option, parse_purpose, print_with_hint, safe_text,
+        },
+        help_notes::HelpNotes,
+        prompt::{self, ask_yes_no},
         screen::{
-            end_if_json, is_json, json_or, lang, note, notice, print, print_json, remark, say,
-            still_read, term, translate,
+            end_if_json, eprint_line, eprint_message, eprint_unless_json, is_json, lang,
+            parse_or_print_json, print, print_json, print_message, require_stdout_open, translate,
+            translate_term,
         },
     },
 };
 
 commands! {
     Pair(PairArgs) => pair,
-        Notes::keys(concat!(
+        HelpNotes::keys(concat!(
             r#"{"invitation","expires"} if it invites, "#,
             r#"then {"peer","words":[6],"emoji":[7],"confirmed"}"#
         ));
     Invite(InviteArgs) => invite,
-        Notes::keys(concat!(
+        HelpNotes::keys(concat!(
             r#"{"invitation","link"?,"expires"}, "#,
             r#"{"peer","words":[6],"emoji":[7],"confirmed"}"#
         ));
     Accept(AcceptArgs) => accept,
-        Notes::keys(concat!(
+        HelpNotes::keys(concat!(
             r#"{"peer","words":[6],"emoji":[7],"confirmed"}; "#,
             r#"--moved: {"peer","addresses"}"#
         ));
-    Invitations(ListingArgs<InvitationsAction>) => invitations, Notes::items::<InvitationJson>();
+    Invitations(ListingArgs<InvitationsAction>) => invitations, HelpNotes::items::<InvitationJson>();
 }
 
 #[derive(Args)]
@@ -73,7 +76,7 @@ pub struct PairArgs {
 }
 
 /// Accepts the invitation that is given, or else shows one.
-async fn pair(session: &Session, args: PairArgs) -> Done {
+async fn pair(session: &Session, args: PairArgs) -> CliResult {
     let PairArgs {
         text,
         image,
@@ -111,7 +114,7 @@ pub struct InviteArgs {
     #[arg(long, value_name = "URL")]
     app: Option<String>,
     #[command(flatten)]
-    request: RequestArgs,
+    request: PlannedAskArgs,
     #[command(flatten)]
     consent: Consent,
     #[arg(skip)]
@@ -120,7 +123,7 @@ pub struct InviteArgs {
 
 /// The ask that goes to whoever pairs.
 #[derive(Args, Default)]
-pub struct RequestArgs {
+pub struct PlannedAskArgs {
     #[arg(long = "ask", value_name = "PATH", requires = "purpose")]
     needed: Vec<String>,
     #[arg(long = "optional", value_name = "PATH", requires = "purpose")]
@@ -133,15 +136,15 @@ pub struct RequestArgs {
     in_return: Option<String>,
     #[arg(long = "for", value_name = "DURATION", requires = "purpose")]
     lasts: Option<String>,
-    #[arg(long, value_parser = forms::MODES, requires = "purpose")]
+    #[arg(long, value_parser = formatting::MODES, requires = "purpose")]
     mode: Option<String>,
     #[arg(long = "terms", value_name = "REF", requires = "purpose")]
     own_terms: Option<String>,
 }
 
-impl RequestArgs {
+impl PlannedAskArgs {
     /// The member `ask` of a request, if anything is asked.
-    pub fn json(&self) -> Done<Option<PlannedAskJson>> {
+    pub fn to_planned_ask(&self) -> CliResult<Option<PlannedAskJson>> {
         let Some(purpose) = &self.purpose else {
             return Ok(None);
         };
@@ -152,11 +155,12 @@ impl RequestArgs {
         Ok(Some(PlannedAskJson {
             selectors: self.needed.clone(),
             optional: self.welcome.clone(),
-            purpose: OrText::Value(typed_purpose(purpose)?),
+            purpose: OrText::Value(parse_purpose(purpose)?),
             reason: self.reason.clone(),
             benefit: self.in_return.clone(),
             until: None,
-            lasts_s: typed_duration("--for", self.lasts.as_deref())?.map(|lasts| lasts.as_secs()),
+            lasts_s: parse_duration_option("--for", self.lasts.as_deref())?
+                .map(|lasts| lasts.as_secs()),
             mode: self.mode.as_deref().map(Word::parse),
             terms: self.own_terms.clone(),
         }))
@@ -164,29 +168,31 @@ impl RequestArgs {
 }
 
 /// Shows an invitation, waits for somebody to accept it, and completes the pairing.
-async fn invite(session: &Session, args: InviteArgs) -> Done {
-    let expires_s =
-        typed_duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
+async fn invite(session: &Session, args: InviteArgs) -> CliResult {
+    let expires_s = parse_duration_option("--expires", args.expires.as_deref())?
+        .map(|lifetime| lifetime.as_secs());
     let request = Invite {
         expires_s,
         account: args.account.clone(),
         customer: args.customer.clone(),
-        ask: args.request.json()?,
+        ask: args.request.to_planned_ask()?,
         app: args.app.clone(),
         device: args.is_device,
     };
-    let consent = args.consent.required_by_node(session).await?;
+    let consent = args.consent.require_node_and_obtainable(session).await?;
 
     // The status says from where an invitation can be used, which matters only to a human reader.
-    let status = if consent.has_reader() {
+    let status = if consent.has_human_reader() {
         Some(session.call(ShowStatus::new()).await?)
     } else {
         None
     };
-    let mut is_local_only = status.as_ref().is_some_and(|status| !status.is_reached());
+    let mut is_local_only = status
+        .as_ref()
+        .is_some_and(|status| !status.can_be_reached());
     let reach = status.and_then(|status| status.reach.known());
 
-    if is_local_only && consent.is_asked() {
+    if is_local_only && consent.will_prompt() {
         if choose_role().await? == PairingRole::Accept {
             let args = AcceptArgs {
                 is_device: args.is_device,
@@ -198,17 +204,18 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
     }
 
     let invitation = session.call(request).await?;
-    give_up_on_interrupt(session, &invitation.id);
-    let printed = show_invitation(&args, &invitation, is_local_only, reach)
-        .and_then(|()| still_read().map_err(|_| CliError::failed(Code::Failed, "invite-unseen")));
-    or_give_up(session, printed).await?;
+    reject_on_interrupt(session, &invitation.id);
+    let printed = show_invitation(&args, &invitation, is_local_only, reach).and_then(|()| {
+        require_stdout_open().map_err(|_| CliError::failed(Code::Failed, "invite-unseen"))
+    });
+    reject_on_error(session, printed).await?;
 
-    let pairing = await_stage(session, &invitation.id, PairingState::Open, None).await?;
-    compare(session, &invitation.id, pairing, consent).await
+    let pairing = wait_past_stage(session, &invitation.id, PairingState::Open, None).await?;
+    complete_pairing(session, &invitation.id, pairing, consent).await
 }
 
 /// Links another device: shows a code, or takes the one that it shows.
-pub async fn link_device(session: &Session, text: Vec<String>, consent: Consent) -> Done {
+pub async fn link_device(session: &Session, text: Vec<String>, consent: Consent) -> CliResult {
     if text.is_empty() {
         let args = InviteArgs {
             consent,
@@ -236,13 +243,13 @@ enum PairingRole {
     Accept,
 }
 
-async fn choose_role() -> Done<PairingRole> {
+async fn choose_role() -> CliResult<PairingRole> {
     for id in ["invite-here", "invite-reach-none", "invite-ways"] {
-        notice(id);
+        eprint_message(id);
     }
 
     loop {
-        match asking::line(translate("ask-way")).await?.trim() {
+        match prompt::ask_line(translate("ask-way")).await?.trim() {
             "1" => return Ok(PairingRole::Invite),
             "2" => return Ok(PairingRole::Accept),
             _ => {}
@@ -251,7 +258,7 @@ async fn choose_role() -> Done<PairingRole> {
 }
 
 /// Makes Ctrl-C reject an unconfirmed pairing, so that the other side does not keep waiting.
-fn give_up_on_interrupt(session: &Session, id: &str) {
+fn reject_on_interrupt(session: &Session, id: &str) {
     let rejection = ConfirmPairing::new(id, ConfirmRequest { same: false });
     session
         .on_interrupt
@@ -259,9 +266,9 @@ fn give_up_on_interrupt(session: &Session, id: &str) {
 }
 
 /// Rejects the pairing if `outcome` is an error.
-async fn or_give_up<T>(session: &Session, outcome: Done<T>) -> Done<T> {
+async fn reject_on_error<T>(session: &Session, outcome: CliResult<T>) -> CliResult<T> {
     if outcome.is_err() {
-        give_up(session).await;
+        cancel_interrupted_command(session).await;
     }
     outcome
 }
@@ -279,11 +286,11 @@ fn show_invitation(
     answer: &InvitedJson,
     is_local_only: bool,
     reach: Option<NodeReach>,
-) -> Done {
+) -> CliResult {
     let invitation = answer.invitation.as_str();
     let link = answer.link.as_deref();
     let text = safe_text(answer.link.as_ref().unwrap_or(&answer.invitation));
-    let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
+    let pictures = QrOutput::create(&text, args.png.as_deref(), args.svg.as_deref())?;
     if is_json() {
         return print_json(&ShownInvitationJson {
             invitation,
@@ -310,13 +317,13 @@ fn show_invitation(
     // A phone can only connect through a mailbox at a market.
     let is_for_phones = link.is_some() || args.is_device;
     if is_for_phones
-        && read_invitation(invitation).is_ok_and(|parsed| parsed.named_boxes().is_empty())
+        && parse_scanned(invitation).is_ok_and(|parsed| parsed.named_boxes().is_empty())
     {
         lines.push(translate("code-no-phones"));
     }
 
     let caption = format!("{text}\n\n{}\n", lines.join("\n"));
-    pictures.show(caption, "invite-too-small")
+    pictures.print(caption, "invite-too-small")
 }
 
 #[derive(Args, Default)]
@@ -336,52 +343,52 @@ pub struct AcceptArgs {
 }
 
 /// Reads an invitation, calls its node, and completes the pairing.
-async fn accept(session: &Session, args: AcceptArgs) -> Done {
+async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let text = match &args.image {
-        Some(picture) => read_picture(picture).await?,
-        None => read_text(args.text.join(" ")).await?,
+        Some(picture) => scan_invitation_picture(picture).await?,
+        None => read_invitation_text(args.text.join(" ")).await?,
     };
     let consent = args.consent;
 
     // The node gets the invitation without the message around it.
-    let text = match read_invitation(&text) {
+    let text = match parse_scanned(&text) {
         Ok(scanned) => scanned.to_text(),
         Err(refusal) if consent.is_missing() => return Err(refusal.into()),
         Err(_) => text,
     };
     if let Some(peer) = &args.moved {
-        return find_moved(session, peer, &text, consent).await;
+        return reconnect_moved_peer(session, peer, &text, consent).await;
     }
 
-    let consent = consent.required_by_node(session).await?;
-    let markets = agree_to_markets(&text, consent).await?;
+    let consent = consent.require_node_and_obtainable(session).await?;
+    let markets = confirm_markets(&text, consent).await?;
     let request = AcceptInvitation::new(text.trim())
         .name(args.name)
         .markets(markets)
         .device(args.is_device);
     let pairing = session.call_within(request, PAIRING_DEADLINE).await?;
-    remark("accept-calling");
+    eprint_unless_json("accept-calling");
 
     let id = pairing.id.clone();
-    give_up_on_interrupt(session, &id);
-    let pairing = await_stage(session, &id, PairingState::Open, Some(pairing)).await?;
+    reject_on_interrupt(session, &id);
+    let pairing = wait_past_stage(session, &id, PairingState::Open, Some(pairing)).await?;
     if !is_json() && !args.is_device {
-        recall_missed(session).await;
+        mention_unreachable_peers(session).await;
     }
-    compare(session, &id, pairing, consent).await
+    complete_pairing(session, &id, pairing, consent).await
 }
 
 /// Names the markets of an invitation, if it has any, and asks before they are contacted.
-async fn agree_to_markets(text: &str, consent: Consent) -> Done<Vec<String>> {
-    let markets = read_invitation(text)
+async fn confirm_markets(text: &str, consent: Consent) -> CliResult<Vec<String>> {
+    let markets = parse_scanned(text)
         .map(|scanned| invitation_markets(&scanned, Platform::Computer))
         .unwrap_or_default();
     if markets.is_empty() {
         return Ok(markets);
     }
 
-    if consent.has_reader() {
-        notice(msg!(
+    if consent.has_human_reader() {
+        eprint_message(msg!(
             "markets-accept-names",
             markets = markets.join(", "),
             count = markets.len()
@@ -394,7 +401,7 @@ async fn agree_to_markets(text: &str, consent: Consent) -> Done<Vec<String>> {
 
 /// Lists the companies that are unreachable. The list is the same whoever invites, so an inviter's
 /// choice of name cannot steer the person.
-async fn recall_missed(session: &Session) {
+async fn mention_unreachable_peers(session: &Session) {
     let Ok(peers) = session.call(ListPeers::new()).await else {
         return;
     };
@@ -402,50 +409,55 @@ async fn recall_missed(session: &Session) {
     let unreachable = peers
         .items
         .iter()
-        .filter(|peer| peer.is_missed())
+        .filter(|peer| peer.is_unreachable_company())
         .map(|peer| &peer.peer)
         .join(", ");
     if !unreachable.is_empty() {
-        remark(msg!("accept-missed", peers = fit_cell(&unreachable)));
+        eprint_unless_json(msg!("accept-missed", peers = fit_cell(&unreachable)));
     }
 }
 
 /// Looks for a known peer at an invitation's addresses, after the person has agreed to what this
 /// reveals to the inviter.
-async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
-    let addresses = read_invitation(text)?.addresses();
+async fn reconnect_moved_peer(
+    session: &Session,
+    name: &str,
+    text: &str,
+    consent: Consent,
+) -> CliResult {
+    let addresses = parse_scanned(text)?.addresses();
     let peer = session.call(ShowPeer::new(name)).await?;
     let facts = facts!(peer = &peer.peer, addresses = addresses.join(", "));
-    if consent.is_asked() {
-        notice(msg!("moved-how", ..facts));
+    if consent.will_prompt() {
+        eprint_message(msg!("moved-how", ..facts));
     }
 
     consent.confirm(msg!("moved-ask", ..facts)).await?;
-    let markets = agree_to_markets(text, consent).await?;
+    let markets = confirm_markets(text, consent).await?;
     let request = ReportMove::new(name, text).markets(markets);
-    let answer = session.json_within(request, PAIRING_DEADLINE).await?;
-    let moved: MovedJson = json_or(&answer)?;
-    say(msg!("moved-done", ..facts))?;
+    let answer = session.call_raw_within(request, PAIRING_DEADLINE).await?;
+    let moved: MovedJson = parse_or_print_json(&answer)?;
+    print_message(msg!("moved-done", ..facts))?;
 
     match moved.told.first() {
         Some(status) if status.state == Delivery::Delivered => {
-            say(msg!("moved-caught-up", ..facts))
+            print_message(msg!("moved-caught-up", ..facts))
         }
-        Some(_) => say_with_try(msg!("moved-not-caught-up", ..facts)),
+        Some(_) => print_with_hint(msg!("moved-not-caught-up", ..facts)),
         None => Ok(()),
     }
 }
 
 /// Returns the invitation from the arguments, or else from a prompt or stdin. A pasted invitation
 /// may span several lines.
-async fn read_text(typed: String) -> Done<String> {
+async fn read_invitation_text(typed: String) -> CliResult<String> {
     let mut text = if typed == "-" { String::new() } else { typed };
-    if asking::has_terminal() {
+    if prompt::has_terminal() {
         if text.is_empty() {
-            text = asking::line(translate("ask-invitation")).await?;
+            text = prompt::ask_line(translate("ask-invitation")).await?;
         }
-        while matches!(read_invitation(&text), Err(Refusal::InvitationCut {})) {
-            match asking::line(translate("ask-invitation-rest")).await? {
+        while matches!(parse_scanned(&text), Err(Refusal::InvitationCut {})) {
+            match prompt::ask_line(translate("ask-invitation-rest")).await? {
                 rest if rest.trim().is_empty() => break,
                 rest => text.push_str(&rest),
             }
@@ -466,7 +478,7 @@ async fn read_text(typed: String) -> Done<String> {
 }
 
 /// Returns the text of the QR code in a picture, unless that is not an invitation.
-async fn read_picture(path: &Path) -> Done<String> {
+async fn scan_invitation_picture(path: &Path) -> CliResult<String> {
     let file = &path.display().to_string();
     let mut bytes = Vec::new();
     // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
@@ -485,10 +497,10 @@ async fn read_picture(path: &Path) -> Done<String> {
         .map_err(CliError::internal)?;
 
     let text = scanned
-        .map_err(|why| allod_core::failure::Failure::stopped(why, file))?
+        .map_err(|why| allod_core::failure::Failure::from_stopped_reader(why, file))?
         .map_err(|error| scan_error(error, file))?;
 
-    if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
+    if matches!(parse_scanned(&text), Err(Refusal::NotAnInvitation { .. })) {
         let begins: String = text.chars().take(6).collect();
         return Err(CliError::failed(
             Code::Invalid,
@@ -515,12 +527,12 @@ fn scan_error(error: qr::ReadError, file: &str) -> CliError {
 }
 
 /// Waits until the pairing is past the stage `stage`, and returns it. An ended pairing is an error.
-async fn await_stage(
+async fn wait_past_stage(
     session: &Session,
     id: &str,
     stage: PairingState,
     mut latest: Option<PairingJson>,
-) -> Done<PairingJson> {
+) -> CliResult<PairingJson> {
     loop {
         match latest {
             Some(pairing) if pairing.stage == PairingState::Ended => {
@@ -545,16 +557,21 @@ struct PairedJson<'a> {
 }
 
 /// Shows the words, asks for confirmation, and waits until the pairing completes.
-async fn compare(session: &Session, id: &str, mut pairing: PairingJson, consent: Consent) -> Done {
+async fn complete_pairing(
+    session: &Session,
+    id: &str,
+    mut pairing: PairingJson,
+    consent: Consent,
+) -> CliResult {
     if pairing.stage == PairingState::Comparing {
         pairing = confirm_pairing(session, id, &pairing, consent).await?;
     }
 
     if pairing.stage == PairingState::Waiting && !pairing.by_code {
-        remark("pairing-waiting");
+        eprint_unless_json("pairing-waiting");
     }
 
-    let pairing = await_stage(session, id, PairingState::Waiting, Some(pairing)).await?;
+    let pairing = wait_past_stage(session, id, PairingState::Waiting, Some(pairing)).await?;
     print_paired(session, &pairing).await
 }
 
@@ -565,18 +582,18 @@ async fn confirm_pairing(
     id: &str,
     pairing: &PairingJson,
     consent: Consent,
-) -> Done<PairingJson> {
+) -> CliResult<PairingJson> {
     if !pairing.by_code {
-        or_give_up(session, show_words(pairing, consent)).await?;
+        reject_on_error(session, print_comparison_words(pairing, consent)).await?;
     }
 
-    if consent.is_asked() {
-        note(&introduced(session, "pairing-with", pairing).await);
+    if consent.will_prompt() {
+        eprint_line(&describe_peer(session, "pairing-with", pairing).await);
         if pairing.by_code {
-            notice("pairing-by-code");
+            eprint_message("pairing-by-code");
         }
         if pairing.device {
-            notice("devices-warning");
+            eprint_message("devices-warning");
         }
     }
 
@@ -585,7 +602,7 @@ async fn confirm_pairing(
     } else {
         ("pairing-ask", Refusal::WordsDiffer {})
     };
-    let same = consent.yes || or_give_up(session, ask_yes_no(question).await).await?;
+    let same = consent.yes || reject_on_error(session, ask_yes_no(question).await).await?;
     let answer = session
         .call(ConfirmPairing::new(id, ConfirmRequest { same }))
         .await;
@@ -595,7 +612,7 @@ async fn confirm_pairing(
 }
 
 /// Prints the result of a completed pairing, and what to do next.
-async fn print_paired(session: &Session, pairing: &PairingJson) -> Done {
+async fn print_paired(session: &Session, pairing: &PairingJson) -> CliResult {
     end_if_json(&PairedJson {
         peer: pairing.peer.as_deref(),
         words: &pairing.words,
@@ -611,30 +628,30 @@ async fn print_paired(session: &Session, pairing: &PairingJson) -> Done {
 
     let peer = pairing.peer.as_text();
     if pairing.device {
-        warn_of_others(pairing);
-        return say(msg!("devices-paired", peer));
+        warn_of_other_attempts(pairing);
+        return print_message(msg!("devices-paired", peer));
     }
 
-    print(&introduced(session, "pairing-done", pairing).await)?;
-    warn_of_others(pairing);
+    print(&describe_peer(session, "pairing-done", pairing).await)?;
+    warn_of_other_attempts(pairing);
     if pairing.by_code {
-        return say(msg!(
+        return print_message(msg!(
             "pairing-by-code-next",
-            words = numbered(pairing.words.iter().map(safe_text)),
+            words = join_numbered(pairing.words.iter().map(safe_text)),
             peer
         ));
     }
-    say(msg!("pairing-next", peer))
+    print_message(msg!("pairing-next", peer))
 }
 
 /// Returns a sentence that names the other side, and says whether that name is proven.
-async fn introduced(session: &Session, id: &str, pairing: &PairingJson) -> String {
+async fn describe_peer(session: &Session, id: &str, pairing: &PairingJson) -> String {
     let peer = pairing.peer.as_text();
-    let identity = shown::unproven_of(session, peer).await;
+    let identity = descriptions::fetch_identity_description(session, peer).await;
     format!("{} {identity}", translate(msg!(id, peer)))
 }
 
-fn show_words(pairing: &PairingJson, consent: Consent) -> Done {
+fn print_comparison_words(pairing: &PairingJson, consent: Consent) -> CliResult {
     let emoji = pairing.emoji.iter().map(|symbol| {
         let name = if lang() == Lang::French {
             &symbol.name_fr
@@ -643,31 +660,31 @@ fn show_words(pairing: &PairingJson, consent: Consent) -> Done {
         };
         format!("{name} {}", safe_text(&symbol.emoji))
     });
-    let words = numbered(pairing.words.iter().map(safe_text));
+    let words = join_numbered(pairing.words.iter().map(safe_text));
     let mut lines = vec![
         translate("pairing-compare"),
         format!("  {words}"),
-        format!("  {}", numbered(emoji)),
+        format!("  {}", join_numbered(emoji)),
     ];
     if let Some(account) = &pairing.account {
         lines.push(translate(msg!("pairing-account", account)));
     }
 
     consent.preview(&lines)?;
-    warn_of_others(pairing);
+    warn_of_other_attempts(pairing);
     Ok(())
 }
 
-fn numbered(words: impl Iterator<Item = String>) -> String {
+fn join_numbered(words: impl Iterator<Item = String>) -> String {
     words
         .zip(1..)
         .map(|(word, number)| format!("{number} {word}"))
         .join("  ")
 }
 
-fn warn_of_others(pairing: &PairingJson) {
+fn warn_of_other_attempts(pairing: &PairingJson) {
     if pairing.others_tried > 0 {
-        remark(msg!("pairing-others", count = pairing.others_tried));
+        eprint_unless_json(msg!("pairing-others", count = pairing.others_tried));
     }
 }
 
@@ -676,18 +693,18 @@ pub enum InvitationsAction {
     Cancel,
 }
 
-async fn invitations(session: &Session, args: ListingArgs<InvitationsAction>) -> Done {
+async fn invitations(session: &Session, args: ListingArgs<InvitationsAction>) -> CliResult {
     if args.action.is_some() {
         return session
-            .order(CancelInvitations::new(), "invitations-cancelled")
+            .call_and_report(CancelInvitations::new(), "invitations-cancelled")
             .await;
     }
     session
-        .list(ListInvitations::new(), &args.page)
-        .show("no-invitations", |item| {
+        .unpaged_listing(ListInvitations::new(), &args.page)
+        .print("no-invitations", |item| {
             row! {
                 "column-expires" => item.expires,
-                "column-state" => term("invitation-state", &item.state),
+                "column-state" => translate_term("invitation-state", &item.state),
             }
         })
         .await

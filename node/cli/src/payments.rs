@@ -3,22 +3,23 @@
 use allod_api::{PaymentJson, PaymentsTotalJson};
 use allod_finance::sums::categories;
 use allod_formats::payee::key;
-use allod_messages::insights::figures::{counted, group_name, number};
+use allod_messages::insights::figures::{count_text, group_name, parse_number};
 use clap::Args;
 use itertools::Itertools;
 
 use crate::terminal::{
-    Done, PagingArgs, Session, answers,
-    arguments::{Since, Until, period},
-    forms::fit_cell,
-    notes::Notes,
+    CliResult, PagingArgs, Session,
+    arguments::{SinceArg, UntilArg, parse_period},
+    formatting::fit_cell,
+    help_notes::HelpNotes,
+    response,
     row::print_table,
-    screen::{is_accessible, locale, note_more, print, translate},
+    screen::{is_accessible, locale, print, print_next_page_hint, translate},
 };
 
 commands! {
     Payments(PaymentsArgs) => payments,
-        Notes::items::<PaymentJson>().example("allod payments --category groceries --since 30d");
+        HelpNotes::items::<PaymentJson>().example("allod payments --category groceries --since 30d");
 }
 
 #[derive(Args)]
@@ -28,30 +29,31 @@ pub struct PaymentsArgs {
     #[arg(long)]
     category: Option<String>,
     #[command(flatten)]
-    since: Since,
+    since: SinceArg,
     #[command(flatten)]
-    until: Until,
+    until: UntilArg,
     #[command(flatten)]
     page: PagingArgs,
 }
 
-async fn payments(session: &Session, args: PaymentsArgs) -> Done {
+async fn payments(session: &Session, args: PaymentsArgs) -> CliResult {
     // A category may be typed as the tables show it.
     let category = args.category.as_deref().map(|typed| {
         categories()
             .find(|known| key(&group_name(locale(), known)) == key(typed))
             .unwrap_or(typed)
     });
-    let period = period(&args.since, &args.until)?;
-    let mut pages = session.pages(
+    let period = parse_period(&args.since, &args.until)?;
+    let mut pages = session.paged_listing(
         period
             .list_payments()
             .company(args.company)
             .category(category),
         &args.page,
     );
-    let payments = pages.answer_or("payments-none").await?;
-    let amount = |payment: &PaymentJson| locale().money(number(&payment.amount), &payment.currency);
+    let payments = pages.fetch_nonempty_or_end("payments-none").await?;
+    let amount =
+        |payment: &PaymentJson| locale().money(parse_number(&payment.amount), &payment.currency);
     let widest = payments
         .iter()
         .map(|payment| amount(payment).chars().count())
@@ -74,20 +76,20 @@ async fn payments(session: &Session, args: PaymentsArgs) -> Done {
     })?;
 
     let total = |total: &PaymentsTotalJson| {
-        let amount = locale().money(number(&total.amount), &total.currency);
+        let amount = locale().money(parse_number(&total.amount), &total.currency);
         locale().text(msg!(
             "payments-total-line",
             amount,
-            lines = counted(locale(), total)
+            lines = count_text(locale(), total)
         ))
     };
-    let totals: Vec<PaymentsTotalJson> = answers::read(&pages.about()["totals"])?;
+    let totals: Vec<PaymentsTotalJson> = response::parse(&pages.metadata()["totals"])?;
     let mut lines = totals.iter().map(total).collect_vec();
     if payments.iter().any(|payment| payment.guessed) {
         lines.push(translate("payments-guess-sign"));
     }
 
     print(&format!("\n{}", lines.join("\n")))?;
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }

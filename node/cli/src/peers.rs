@@ -1,7 +1,7 @@
 //! Listing, renaming and syncing paired peers, and showing their state.
 
+pub(crate) mod descriptions;
 pub(crate) mod doubts;
-pub(crate) mod shown;
 
 use allod_api::{
     ListPeers, ListUntold, OptionalWord, PeerJson, RenamePeer, SetPeerAccount, SetPeerCustomer,
@@ -12,17 +12,19 @@ use allod_protocol::step::command::{PeerState, Via};
 use clap::{Args, Subcommand};
 
 use crate::terminal::{
-    Consent, Done, PagingArgs, Row, Session,
+    CliResult, Consent, PagingArgs, Row, Session,
     arguments::ListingArgs,
-    forms::{say_with_try, short_form},
-    notes::Notes,
-    screen::{is_json, local_time, print_properties, say, term, translate},
+    formatting::{print_with_hint, short_id},
+    help_notes::HelpNotes,
+    screen::{
+        format_local_time, is_json, print_message, print_properties, translate, translate_term,
+    },
 };
 
 commands! {
     Peers(ListingArgs<PeersAction>) => peers,
-        Notes::items::<PeerJson>().example("allod peers").reminding();
-    Sync(SyncArgs) => sync, Notes::items::<PeerJson>().reminding();
+        HelpNotes::items::<PeerJson>().example("allod peers").with_ask_reminder();
+    Sync(SyncArgs) => sync, HelpNotes::items::<PeerJson>().with_ask_reminder();
 }
 
 #[derive(Subcommand)]
@@ -52,20 +54,20 @@ pub enum PeersAction {
     },
 }
 
-async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> Done {
+async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> CliResult {
     match args.action {
         None => list(session, &args.page).await,
-        Some(PeersAction::Show { peer }) => show(session, &peer).await,
+        Some(PeersAction::Show { peer }) => show_peer(session, &peer).await,
         Some(PeersAction::Rename { old, new }) => {
             session
-                .order(RenamePeer::new(&old, &new), msg!("peer-renamed", old, new))
+                .call_and_report(RenamePeer::new(&old, &new), msg!("peer-renamed", old, new))
                 .await
         }
         Some(PeersAction::Account { peer, account, .. }) => {
             let updated = session
-                .answer(SetPeerAccount::new(peer).account(account))
+                .call_or_print_json(SetPeerAccount::new(peer).account(account))
                 .await?;
-            say(msg!(
+            print_message(msg!(
                 "peer-account-set",
                 peer = updated.peer,
                 account = updated.account.as_text()
@@ -86,7 +88,7 @@ async fn set_customer_number(
     name: &str,
     number: Option<String>,
     consent: Consent,
-) -> Done {
+) -> CliResult {
     // Anybody can scan a counter code, so the words confirm who this customer is.
     let peer = session.call(ShowPeer::new(name)).await?;
     if peer.by_code && number.is_some() {
@@ -99,15 +101,15 @@ async fn set_customer_number(
     }
 
     let request = SetPeerCustomer::new(peer.id).customer(number);
-    let updated = session.answer(request).await?;
-    say(msg!(
+    let updated = session.call_or_print_json(request).await?;
+    print_message(msg!(
         "peer-customer-set",
         peer = updated.peer,
         number = updated.customer.as_text()
     ))
 }
 
-fn online(peer: &PeerJson) -> String {
+fn describe_last_seen(peer: &PeerJson) -> String {
     if peer.online {
         let id = if peer.via.is(Via::Market) {
             "markets-online"
@@ -117,7 +119,7 @@ fn online(peer: &PeerJson) -> String {
         return translate(id);
     }
 
-    let last_seen = local_time(&peer.last_seen);
+    let last_seen = format_local_time(&peer.last_seen);
     if last_seen.is_empty() {
         translate("never-seen")
     } else {
@@ -125,7 +127,7 @@ fn online(peer: &PeerJson) -> String {
     }
 }
 
-fn state(peer: &PeerJson) -> String {
+fn describe_state(peer: &PeerJson) -> String {
     let state = match peer.state.known() {
         _ if peer.knows_newer => "older",
         Some(PeerState::Paired) if peer.unrecognised.is_some() => "unrecognised",
@@ -135,50 +137,53 @@ fn state(peer: &PeerJson) -> String {
         Some(PeerState::Paired) if !peer.online => "offline",
         _ => peer.state.as_str(),
     };
-    term("peer-state", doubts::state(&peer.doubts).unwrap_or(state))
+    translate_term(
+        "peer-state",
+        doubts::overriding_state(&peer.doubts).unwrap_or(state),
+    )
 }
 
-pub fn row(peer: &PeerJson) -> Row {
+pub fn peer_row(peer: &PeerJson) -> Row {
     let queued = peer.queued + peer.due;
     row! {
         "column-peer" => peer.peer,
         "peer-column-account" => peer.account,
-        "column-kind" => term("kind", &peer.kind),
-        "column-calls-itself" => shown::calls_itself(peer),
-        "column-state" => state(peer),
-        "column-seen" => online(peer),
+        "column-kind" => translate_term("kind", &peer.kind),
+        "column-calls-itself" => descriptions::describe_claimed_name(peer),
+        "column-state" => describe_state(peer),
+        "column-seen" => describe_last_seen(peer),
         "column-queued" => (queued > 0).then_some(queued),
         "column-readable" => peer.lease_until,
     }
 }
 
-async fn list(session: &Session, page: &PagingArgs) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> CliResult {
     session
-        .list(ListPeers::new(), page)
-        .show("no-peers", row)
+        .unpaged_listing(ListPeers::new(), page)
+        .print("no-peers", peer_row)
         .await?;
     if is_json() {
         return Ok(());
     }
 
     for item in session.call(ListUntold::new()).await?.items {
-        shown::say_untold(&item.peer, Some(&item.untold), None)?;
+        descriptions::print_undelivered_revocation(&item.peer, Some(&item.untold), None)?;
     }
     Ok(())
 }
 
-async fn show(session: &Session, name: &str) -> Done {
-    let peer = session.answer(ShowPeer::new(name)).await?;
+async fn show_peer(session: &Session, name: &str) -> CliResult {
+    let peer = session.call_or_print_json(ShowPeer::new(name)).await?;
     print_properties(&row! {
         "column-peer" => peer.peer,
-        "peer-column-id" => short_form(&peer.id),
+        "peer-column-id" => short_id(&peer.id),
         "peer-column-account" => peer.account,
         "peer-column-customer" => peer.customer,
-        "column-calls-itself" => shown::calls_itself(&peer),
-        "column-kind" => term("kind", &peer.kind),
-        "column-state" => state(&peer),
+        "column-calls-itself" => descriptions::describe_claimed_name(&peer),
+        "column-kind" => translate_term("kind", &peer.kind),
+        "column-state" => describe_state(&peer),
         "column-since" => peer.since,
-        "column-seen" => online(&peer),
+        "column-seen" => describe_last_seen(&peer),
         "peer-column-next-visit" => peer.next_visit,
         "column-readable" => peer.lease_until,
         "column-queued" => peer.queued + peer.due,
@@ -186,23 +191,23 @@ async fn show(session: &Session, name: &str) -> Done {
         "column-log-theirs" => peer.theirs.seq,
         "column-addresses" => peer.addresses,
         "markets-column-shared" => peer.markets,
-        "column-last-problem" => shown::last_problem(peer.last_problem.as_ref()),
+        "column-last-problem" => descriptions::describe_problem(peer.last_problem.as_ref()),
     })?;
 
     print_market_advice(&peer)?;
     if peer.by_code {
-        say(msg!("peer-by-code", words = peer.words.join(" ")))?;
+        print_message(msg!("peer-by-code", words = peer.words.join(" ")))?;
     }
     if peer.self_named && peer.account.is_none() && peer.customer.is_none() {
-        say_with_try(msg!("peer-self-named", peer = &peer.peer, id = &peer.id))?;
+        print_with_hint(msg!("peer-self-named", peer = &peer.peer, id = &peer.id))?;
     }
 
-    shown::say_unrecognised(&peer)?;
-    shown::say_untold(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
-    shown::say_doubts(name, &peer)?;
-    doubts::show_check(name, peer.restore_check.as_ref())?;
+    descriptions::warn_if_unrecognised(&peer)?;
+    descriptions::print_undelivered_revocation(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
+    descriptions::print_peer_doubts(name, &peer)?;
+    doubts::print_restore_check(name, peer.restore_check.as_ref())?;
     for concern in &peer.concerns {
-        say_with_try(msg!(
+        print_with_hint(msg!(
             plain(&concern.id),
             count = concern.count,
             peer = &peer.peer
@@ -212,15 +217,15 @@ async fn show(session: &Session, name: &str) -> Done {
 }
 
 /// Says if a market is needed or offered to reach the peer, or if its mailbox there is lost.
-fn print_market_advice(peer: &PeerJson) -> Done {
+fn print_market_advice(peer: &PeerJson) -> CliResult {
     if peer.needs_market {
         let (id, market) = match peer.other_markets.first() {
             Some(market) => ("doctor-market-theirs", market.as_str()),
             None => ("doctor-market-needed", ""),
         };
-        say_with_try(msg!(id, peer = &peer.peer, market))?;
+        print_with_hint(msg!(id, peer = &peer.peer, market))?;
     } else if !peer.offered_markets.is_empty() {
-        say_with_try(msg!(
+        print_with_hint(msg!(
             "markets-offered-line",
             peer = &peer.peer,
             market = peer.offered_markets.join(", ")
@@ -228,7 +233,7 @@ fn print_market_advice(peer: &PeerJson) -> Done {
     }
 
     if let Some(market) = &peer.lost_box_at {
-        say_with_try(msg!("markets-lost-peer", peer = &peer.peer, market))?;
+        print_with_hint(msg!("markets-lost-peer", peer = &peer.peer, market))?;
     }
     Ok(())
 }
@@ -238,9 +243,9 @@ pub struct SyncArgs {
     peer: Option<String>,
 }
 
-async fn sync(session: &Session, args: SyncArgs) -> Done {
+async fn sync(session: &Session, args: SyncArgs) -> CliResult {
     let started = msg!("sync-started", peer = args.peer.as_text());
     session
-        .order(SyncPeers::new().peer(args.peer), started)
+        .call_and_report(SyncPeers::new().peer(args.peer), started)
         .await
 }

@@ -6,28 +6,28 @@ use allod_api::{OutsideJson, ReachJson, SetReach};
 use clap::{Args, Subcommand};
 
 use crate::terminal::{
-    Done, Session,
-    forms::say_with_try,
-    notes::Notes,
-    screen::{json_or, say},
+    CliResult, Session,
+    formatting::print_with_hint,
+    help_notes::HelpNotes,
+    screen::{parse_or_print_json, print_message},
 };
 
 /// A renewal may be under way, and each exchange with the router takes up to ten seconds.
-const ROUTER_WITHIN: Duration = Duration::from_secs(40);
+const ROUTER_TIMEOUT: Duration = Duration::from_secs(40);
 
 commands! {
     Reach(ReachArgs) => reach,
-        Notes::json::<ReachJson>().example("allod reach address shop.example:4001");
+        HelpNotes::json::<ReachJson>().example("allod reach address shop.example:4001");
 }
 
 #[derive(Args)]
 pub struct ReachArgs {
     #[command(subcommand)]
-    way: Way,
+    way: ReachMethod,
 }
 
 #[derive(Subcommand)]
-enum Way {
+enum ReachMethod {
     Router,
     Address {
         #[arg(value_name = "HOST[:PORT]")]
@@ -36,21 +36,22 @@ enum Way {
     Off,
 }
 
-async fn reach(session: &Session, args: ReachArgs) -> Done {
+async fn reach(session: &Session, args: ReachArgs) -> CliResult {
     let request = match args.way {
-        Way::Router => SetReach::new().router(true),
-        Way::Address { host } => SetReach::new().address(host),
-        Way::Off => SetReach::new(),
+        ReachMethod::Router => SetReach::new().router(true),
+        ReachMethod::Address { host } => SetReach::new().address(host),
+        ReachMethod::Off => SetReach::new(),
     };
-    let answer: ReachJson = json_or(&session.json_within(request, ROUTER_WITHIN).await?)?;
+    let answer: ReachJson =
+        parse_or_print_json(&session.call_raw_within(request, ROUTER_TIMEOUT).await?)?;
 
-    match allod_messages::reach::place(&answer.announce) {
-        Some(address) => say(msg!("reach-chosen", address))?,
-        None => say("reach-stopped")?,
+    match allod_messages::reach::host_and_port(&answer.announce) {
+        Some(address) => print_message(msg!("reach-chosen", address))?,
+        None => print_message("reach-stopped")?,
     }
 
     if answer.left_open {
-        say("reach-left-open")
+        print_message("reach-left-open")
     } else {
         Ok(())
     }
@@ -58,16 +59,16 @@ async fn reach(session: &Session, args: ReachArgs) -> Done {
 
 /// Prints for `status` what is wrong with the router, and whether a customer has connected from
 /// outside. The latter is left out unless the node has an address to be reached at.
-pub fn say_known(outside: Option<&OutsideJson>, has_reach: bool) -> Done {
+pub fn print_outside_status(outside: Option<&OutsideJson>, has_reach: bool) -> CliResult {
     let Some(outside) = outside else {
         return Ok(());
     };
     if let Some(why) = outside.router_problem() {
-        say_with_try(msg!("node-not-forwarded", why))?;
+        print_with_hint(msg!("node-not-forwarded", why))?;
     }
 
     if has_reach {
-        say(msg!(outside.message(), at = outside.reached))
+        print_message(msg!(outside.message_id(), at = outside.reached))
     } else {
         Ok(())
     }

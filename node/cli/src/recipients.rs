@@ -10,17 +10,17 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use crate::terminal::{
-    Done, Row, Session,
+    CliResult, Row, Session,
     arguments::ListingArgs,
-    forms::{name_things, typed_purpose},
-    notes::Notes,
+    formatting::{describe_selectors, parse_purpose},
+    help_notes::HelpNotes,
     row::print_table,
     screen::{purpose_name, translate},
 };
 
 commands! {
     Recipients(ListingArgs<Action>) => recipients,
-        Notes::items::<OwnRecipientJson>().example(concat!(
+        HelpNotes::items::<OwnRecipientJson>().example(concat!(
             "allod recipients add DPD --site dpd.example ",
             "--purpose delivery --gets contact/me/name"
         ));
@@ -57,12 +57,12 @@ fn recipient_row(recipient: &OwnRecipientJson) -> Row {
     }
 }
 
-async fn recipients(session: &Session, args: ListingArgs<Action>) -> Done {
+async fn recipients(session: &Session, args: ListingArgs<Action>) -> CliResult {
     match args.action {
         None => {
             session
-                .list(ListRecipients::new(), &args.page)
-                .show("recipients-none", recipient_row)
+                .unpaged_listing(ListRecipients::new(), &args.page)
+                .print("recipients-none", recipient_row)
                 .await
         }
         Some(Action::Add(AddArgs {
@@ -71,13 +71,15 @@ async fn recipients(session: &Session, args: ListingArgs<Action>) -> Done {
             purpose,
             gets,
         })) => {
-            let request = AddRecipient::new(&name, site, typed_purpose(&purpose)?, gets);
-            session.order(request, msg!("recipients-added", name)).await
+            let request = AddRecipient::new(&name, site, parse_purpose(&purpose)?, gets);
+            session
+                .call_and_report(request, msg!("recipients-added", name))
+                .await
         }
         Some(Action::Remove { name }) => {
             let request = RemoveRecipient::new(&name);
             session
-                .order(request, msg!("recipients-removed", name))
+                .call_and_report(request, msg!("recipients-removed", name))
                 .await
         }
     }
@@ -85,15 +87,15 @@ async fn recipients(session: &Session, args: ListingArgs<Action>) -> Done {
 
 /// Prints the values that a recipient may get. The node notifies the lender that they were passed
 /// on.
-pub async fn pass_on(session: &Session, request: PassOn) -> Done {
-    let values = session.answer(request).await?.values;
+pub async fn pass_on(session: &Session, request: PassOn) -> CliResult {
+    let values = session.call_or_print_json(request).await?.values;
     print_table(
         &values,
         |field| row! { "column-path" => field.path, "column-value" => value_text(&field.value) },
     )
 }
 
-pub fn names(recipients: &[RecipientJson]) -> String {
+pub fn join_names(recipients: &[RecipientJson]) -> String {
     recipients
         .iter()
         .map(|recipient| plain(&recipient.name))
@@ -101,7 +103,7 @@ pub fn names(recipients: &[RecipientJson]) -> String {
 }
 
 /// Who else would get what is asked for, and what that means for the terms.
-pub fn asked(ask: &AskJson) -> Vec<String> {
+pub fn describe_for_ask(ask: &AskJson) -> Vec<String> {
     if ask.recipients.is_empty() {
         return Vec::new();
     }
@@ -109,7 +111,7 @@ pub fn asked(ask: &AskJson) -> Vec<String> {
     let peer = &ask.peer;
     let mut lines = Vec::new();
     for recipient in &ask.recipients {
-        let things = name_things(&recipient.selectors);
+        let things = describe_selectors(&recipient.selectors);
         lines.push(translate(msg!(
             "recipients-would-get",
             peer,
@@ -119,7 +121,7 @@ pub fn asked(ask: &AskJson) -> Vec<String> {
         )));
     }
 
-    let facts = facts!(peer, names = names(&ask.recipients));
+    let facts = facts!(peer, names = join_names(&ask.recipients));
     lines.push(translate(msg!("recipients-exception", ..facts)));
     lines.push(translate(msg!("recipients-only-lent", ..facts)));
     lines
@@ -127,16 +129,16 @@ pub fn asked(ask: &AskJson) -> Vec<String> {
 
 /// Describes what the recipients of our grants have received and may receive, and that a revocation
 /// does not reach them.
-pub fn reached<'r>(
+pub fn describe_for_grant<'r>(
     peer: &str,
     recipients: impl IntoIterator<Item = &'r RecipientJson>,
 ) -> Vec<String> {
     let mut lines = Vec::new();
-    for recipient in RecipientJson::merged(recipients) {
+    for recipient in RecipientJson::merge_all(recipients) {
         let name = &recipient.name;
         let unreported = recipient.unreported();
         if !recipient.passed.is_empty() {
-            let things = name_things(&recipient.passed);
+            let things = describe_selectors(&recipient.passed);
             lines.push(translate(msg!(
                 "recipients-gave",
                 peer,
@@ -150,7 +152,7 @@ pub fn reached<'r>(
             lines.push(translate(msg!(
                 "recipients-unreported",
                 peer,
-                things = name_things(&unreported),
+                things = describe_selectors(&unreported),
                 name
             )));
         }
@@ -164,7 +166,7 @@ pub fn reached<'r>(
 }
 
 /// Lists whom a company must notify of an erasure or a correction, if anybody.
-pub fn to_tell(recipients: &[RecipientJson]) -> Option<String> {
+pub fn describe_whom_to_notify(recipients: &[RecipientJson]) -> Option<String> {
     if recipients.is_empty() {
         return None;
     }
@@ -175,7 +177,7 @@ pub fn to_tell(recipients: &[RecipientJson]) -> Option<String> {
             "recipients-to-tell",
             name = &recipient.name,
             site = &recipient.site,
-            things = name_things(&recipient.passed),
+            things = describe_selectors(&recipient.passed),
             day = recipient.passed_at
         )));
     }

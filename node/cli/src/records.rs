@@ -7,17 +7,17 @@ mod set;
 
 use allod_api::{FieldJson, RecordJson, RemovedJson, WrittenJson};
 
-use crate::terminal::notes::Notes;
+use crate::terminal::help_notes::HelpNotes;
 
 commands! {
-    Me(me::MeArgs) => me::me, Notes::items::<FieldJson>();
+    Me(me::MeArgs) => me::me, HelpNotes::items::<FieldJson>();
     Set(set::SetArgs) => set::set,
-        Notes::json::<WrittenJson>().example("allod set contact/me/phone").reminding();
+        HelpNotes::json::<WrittenJson>().example("allod set contact/me/phone").with_ask_reminder();
     Get(get::GetArgs) => get::get,
-        Notes::items::<FieldJson>().example("allod get contact/me/phone").reminding();
-    List(get::ListArgs) => get::list, Notes::items::<RecordJson>().reminding();
+        HelpNotes::items::<FieldJson>().example("allod get contact/me/phone").with_ask_reminder();
+    List(get::ListArgs) => get::list, HelpNotes::items::<RecordJson>().with_ask_reminder();
     History(get::HistoryArgs) => get::history,
-        Notes::items::<FieldJson>().example("allod history contact/me/phone");
+        HelpNotes::items::<FieldJson>().example("allod history contact/me/phone");
     Remove(remove::RemoveArgs) => remove::remove,
-        Notes::json::<RemovedJson>().example("allod remove contact/me/phone").reminding();
+        HelpNotes::json::<RemovedJson>().example("allod remove contact/me/phone").with_ask_reminder();
 }

@@ -14,49 +14,56 @@ use clap::Args;
 use crate::{
     grants::{
         self,
-        revoke::{open_grants, preview_grants},
+        revoke::{fetch_open_grants, preview_ending_grants},
     },
-    peers::{doubts, shown},
+    peers::{descriptions, doubts},
     terminal::{
-        Consent, Done, Session,
-        notes::Notes,
+        CliResult, Consent, Session,
+        help_notes::HelpNotes,
         row::tabulate,
-        screen::{draw, local_time, note, notice, print_lines, say},
+        screen::{
+            eprint_line, eprint_message, format_local_time, print_lines, print_message,
+            render_table,
+        },
     },
 };
 
 commands! {
     Forget(ForgetArgs) => forget,
-        Notes::json::<ForgottenJson>().example("allod forget 'Corner Shop'");
+        HelpNotes::json::<ForgottenJson>().example("allod forget 'Corner Shop'");
     Resume(ResumeArgs) => resume,
-        Notes::json::<ResumedJson>().example("allod resume 'Corner Shop'");
+        HelpNotes::json::<ResumedJson>().example("allod resume 'Corner Shop'");
 }
 
 /// Shows the exact values that resuming would send, and whom they are about. Returns whether any
 /// grant is suspended.
-async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done<bool> {
+async fn preview_suspended_grants(
+    session: &Session,
+    consent: Consent,
+    peer: &str,
+) -> CliResult<bool> {
     let suspended =
-        open_grants(session, peer, |grant| grant.state == GrantState::Suspended).await?;
-    let unproven = shown::unproven_of(session, peer).await;
-    let recipient = grants::Recipient {
+        fetch_open_grants(session, peer, |grant| grant.state == GrantState::Suspended).await?;
+    let unproven = descriptions::fetch_identity_description(session, peer).await;
+    let recipient = grants::PreviewedHolder {
         name: peer,
-        unproven: &unproven,
+        identity: &unproven,
     };
 
     // The values are shown only if the person will be prompted.
-    if !consent.is_asked() {
+    if !consent.will_prompt() {
         return Ok(!suspended.is_empty());
     }
 
     for grant in &suspended {
-        note(&draw(tabulate([grant], grants::row)));
+        eprint_line(&render_table(tabulate([grant], grants::summary_row)));
         let request = PreviewGrant::new(&grant.selectors)
             .peer(peer)
             .skip_missing(true);
         let values = session.call(request).await?.items;
         let until = grant.until.timestamp();
         let mode = Some(grant.mode.as_str());
-        grants::show_leaving(recipient, &values, &grant.purpose, until, mode, consent)?;
+        grants::preview_grant(recipient, &values, &grant.purpose, until, mode, consent)?;
     }
     Ok(!suspended.is_empty())
 }
@@ -72,13 +79,13 @@ pub struct ResumeArgs {
 
 /// Shows what resuming would send, and asks. If nothing is suspended or paused, there is no
 /// question.
-async fn confirm_resume(session: &Session, args: &ResumeArgs) -> Done {
+async fn confirm_resume(session: &Session, args: &ResumeArgs) -> CliResult {
     let ResumeArgs {
         peer,
         consent,
         backup,
     } = args;
-    let is_suspended = !backup && show_suspended(session, *consent, peer).await?;
+    let is_suspended = !backup && preview_suspended_grants(session, *consent, peer).await?;
     let details = session.call(ShowPeer::new(peer)).await?;
     let doubt_id = if *backup {
         DoubtJson::BACKUP_WAITS
@@ -88,8 +95,8 @@ async fn confirm_resume(session: &Session, args: &ResumeArgs) -> Done {
 
     match details.doubts.iter().find(|doubt| doubt.id == doubt_id) {
         Some(doubt) => {
-            if consent.is_asked() {
-                notice(doubts::message(peer, doubt));
+            if consent.will_prompt() {
+                eprint_message(doubts::doubt_message(peer, doubt));
             }
             consent.confirm(msg!("resume-ask-sure", peer)).await
         }
@@ -101,24 +108,24 @@ async fn confirm_resume(session: &Session, args: &ResumeArgs) -> Done {
     }
 }
 
-async fn resume(session: &Session, args: ResumeArgs) -> Done {
+async fn resume(session: &Session, args: ResumeArgs) -> CliResult {
     let peer = &args.peer;
     if !args.consent.yes {
         confirm_resume(session, &args).await?;
     }
     if args.backup {
         return session
-            .order(AcceptBackup::new(peer), msg!("resume-backup-done", peer))
+            .call_and_report(AcceptBackup::new(peer), msg!("resume-backup-done", peer))
             .await;
     }
 
-    let answer = session.answer(ResumePeer::new(peer)).await?;
-    say(msg!("resume-done", count = answer.resumed.len(), peer))?;
+    let answer = session.call_or_print_json(ResumePeer::new(peer)).await?;
+    print_message(msg!("resume-done", count = answer.resumed.len(), peer))?;
 
     // The grants are resumed, so a failure to learn of a pause must not fail the command.
     let details = session.client.call(ShowPeer::new(peer)).await;
     if details.is_ok_and(|details| details.is_paused()) {
-        crate::terminal::forms::say_with_try(msg!("resume-still-paused", peer))?;
+        crate::terminal::formatting::print_with_hint(msg!("resume-still-paused", peer))?;
     }
     Ok(())
 }
@@ -131,27 +138,30 @@ pub struct ForgetArgs {
 }
 
 /// Ends a relationship and all its grants, after a confirmation.
-async fn forget(session: &Session, args: ForgetArgs) -> Done {
+async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
     let peer = &args.peer;
     let consent = args.consent;
     if !consent.yes {
-        let has_grants = preview_grants(session, consent, peer, |_| true).await?;
-        if !has_grants && consent.is_asked() {
-            notice(msg!("no-grants-with", peer));
+        let has_grants = preview_ending_grants(session, consent, peer, |_| true).await?;
+        if !has_grants && consent.will_prompt() {
+            eprint_message(msg!("no-grants-with", peer));
         }
     }
 
     consent.confirm(msg!("forget-ask", peer)).await?;
-    let answer = session.answer(ForgetPeer::new(peer)).await?;
+    let answer = session.call_or_print_json(ForgetPeer::new(peer)).await?;
     let revoked = answer.revoked.len();
-    say(msg!("forget-done", count = revoked, peer))?;
-    print_lines(crate::recipients::reached(peer, &answer.recipients))?;
+    print_message(msg!("forget-done", count = revoked, peer))?;
+    print_lines(crate::recipients::describe_for_grant(
+        peer,
+        &answer.recipients,
+    ))?;
 
     let status = answer.told.first();
     if revoked == 0 && status.is_some_and(|status| status.state == Delivery::Delivered) {
-        return say(msg!("forget-told", peer));
+        return print_message(msg!("forget-told", peer));
     }
-    grants::say_heard(&answer.told, None)?;
+    grants::print_revocation_status(&answer.told, None)?;
     if revoked == 0 {
         return Ok(());
     }
@@ -163,9 +173,9 @@ async fn forget(session: &Session, args: ForgetArgs) -> Done {
         let details = session.call(ShowPeer::new(&status.peer)).await.ok();
         let undelivered = details.and_then(|details| details.untold);
         let until = undelivered
-            .map(|revocation| local_time(&revocation.readable_until))
+            .map(|revocation| format_local_time(&revocation.readable_until))
             .unwrap_or_default();
-        say(msg!("forget-readable", until, peer))?;
+        print_message(msg!("forget-readable", until, peer))?;
     }
-    say(msg!("revoke-limits", peer))
+    print_message(msg!("revoke-limits", peer))
 }

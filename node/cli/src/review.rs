@@ -9,15 +9,15 @@ use allod_protocol::{
 use clap::Args;
 
 use crate::terminal::{
-    Done, Session,
-    forms::say_with_try,
-    notes::Notes,
-    screen::{is_json, say, say_apart},
+    CliResult, Session,
+    formatting::print_with_hint,
+    help_notes::HelpNotes,
+    screen::{is_json, print_message, print_paragraph},
 };
 
 commands! {
     Review(ReviewArgs) => review,
-        Notes::json::<ReviewJson>().example("allod review --approve all");
+        HelpNotes::json::<ReviewJson>().example("allod review --approve all");
 }
 
 #[derive(Args)]
@@ -26,38 +26,38 @@ pub struct ReviewArgs {
     approve: Option<String>,
 }
 
-async fn review(session: &Session, args: ReviewArgs) -> Done {
+async fn review(session: &Session, args: ReviewArgs) -> CliResult {
     let request = match args.approve {
         Some(id) => ApproveReview::new(id).to_call(),
         None => ShowReview::new().to_call(),
     };
-    let pending = session.answer(request).await?;
+    let pending = session.call_or_print_json(request).await?;
     if pending.is_empty() {
-        say("review-none")?;
+        print_message("review-none")?;
     } else {
-        show(&pending)?;
+        print_pending(&pending)?;
     }
 
     let Some(customers) = pending.customers else {
         return Ok(());
     };
 
-    say_apart(msg!(
+    print_paragraph(msg!(
         "review-back",
         back = customers.back,
         count = customers.back + customers.away
     ))?;
     if customers.away > 0 {
-        say("review-phones")
+        print_message("review-phones")
     } else {
         Ok(())
     }
 }
 
 /// Prints what waits, each with the command that approves it.
-fn show(pending: &ReviewJson) -> Done {
+fn print_pending(pending: &ReviewJson) -> CliResult {
     if let Some(systems) = &pending.systems {
-        say_with_try(msg!(
+        print_with_hint(msg!(
             "review-systems",
             id = SYSTEMS,
             count = systems.len(),
@@ -65,26 +65,26 @@ fn show(pending: &ReviewJson) -> Done {
         ))?;
     }
 
-    show_keys(pending)?;
+    print_pending_keys(pending)?;
     for login in &pending.logins {
-        say_with_try(msg!("review-login", id = &login.login, name = &login.name))?;
+        print_with_hint(msg!("review-login", id = &login.login, name = &login.name))?;
     }
 
-    show_codes(pending)?;
+    print_pending_codes(pending)?;
     if pending.mirror {
-        say_with_try(msg!("review-mirror", id = MIRROR))?;
+        print_with_hint(msg!("review-mirror", id = MIRROR))?;
     }
     if pending.gifts {
-        say_with_try(msg!("review-gifts", id = GIFTS))?;
+        print_with_hint(msg!("review-gifts", id = GIFTS))?;
     }
 
-    say_apart("review-erasures")?;
-    say_apart(msg!("review-all", id = ALL))
+    print_paragraph("review-erasures")?;
+    print_paragraph(msg!("review-all", id = ALL))
 }
 
-pub fn show_keys(pending: &ReviewJson) -> Done {
+pub fn print_pending_keys(pending: &ReviewJson) -> CliResult {
     for key in &pending.keys {
-        say_with_try(msg!(
+        print_with_hint(msg!(
             "review-key",
             id = &key.key,
             name = &key.name,
@@ -94,16 +94,16 @@ pub fn show_keys(pending: &ReviewJson) -> Done {
     Ok(())
 }
 
-pub fn show_codes(pending: &ReviewJson) -> Done {
+pub fn print_pending_codes(pending: &ReviewJson) -> CliResult {
     for code in &pending.codes {
-        say_with_try(msg!("review-code", made = code.made, id = &code.code))?;
+        print_with_hint(msg!("review-code", made = code.made, id = &code.code))?;
     }
     Ok(())
 }
 
 /// Fetches what awaits approval, for a command that mentions it below its own output. It is empty
 /// with `--json`.
-pub async fn to_mention(session: &Session) -> ReviewJson {
+pub async fn fetch_pending(session: &Session) -> ReviewJson {
     if is_json() {
         return ReviewJson::default();
     }

@@ -10,28 +10,30 @@ use allod_api::{
     ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
 };
 use allod_messages::{Facts, plain};
-use allod_protocol::step::command::{Hindrance, PeerState};
+use allod_protocol::step::command::{DeliveryObstacle, PeerState};
 use clap::{Args, Subcommand};
 use serde_json::Value;
 
 use self::outcome::{CompanyOptions, LendArgs};
 use crate::{
     letters,
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        CliError, Consent, Done, PagingArgs, Row, Session, answers,
-        forms::{say_with_try, short_form, utc_day},
-        notes::Notes,
+        CliError, CliResult, Consent, PagingArgs, Row, Session,
+        formatting::{format_utc_day, print_with_hint, short_id},
+        help_notes::HelpNotes,
+        response,
         screen::{
-            has_message, is_json, lang, note, notice, print_json, print_lines, print_properties,
-            remark, say, term, translate, translate_those,
+            eprint_line, eprint_message, eprint_unless_json, has_message, is_json, lang,
+            print_json, print_lines, print_message, print_properties, translate,
+            translate_applicable, translate_term,
         },
     },
 };
 
 commands! {
     Rights(RightsArgs) => rights,
-        Notes::items::<RequestJson>().example("allod rights request 'Corner Shop' access");
+        HelpNotes::items::<RequestJson>().example("allod rights request 'Corner Shop' access");
 }
 
 #[derive(Args)]
@@ -95,18 +97,18 @@ struct AnswerArgs {
     consent: Consent,
 }
 
-async fn rights(session: &Session, args: RightsArgs) -> Done {
+async fn rights(session: &Session, args: RightsArgs) -> CliResult {
     let Some(action) = args.action else {
         return list(session, &args).await;
     };
 
     match action {
-        Action::Request(args) => request(session, *args).await,
+        Action::Request(args) => send_request(session, *args).await,
         Action::Show {
             request,
             to: Some(file),
         } => letters::export(session, &request, &file).await,
-        Action::Show { request, to: None } => show(session, &request).await,
+        Action::Show { request, to: None } => show_request(session, &request).await,
         Action::Answer(args) => answer_request(session, args).await,
         Action::Lend(args) => outcome::lend(session, args).await,
         Action::Withdraw { request } => withdraw(session, request).await,
@@ -114,18 +116,18 @@ async fn rights(session: &Session, args: RightsArgs) -> Done {
     }
 }
 
-async fn withdraw(session: &Session, id: String) -> Done {
+async fn withdraw(session: &Session, id: String) -> CliResult {
     if letters::by_letter(session, &id).await?.is_some() {
         let step = AddLetterStep::new(id, StepKind::Withdrawn);
         return letters::add_step(session, step).await;
     }
 
-    let sent = session.json(WithdrawRight::new(id)).await?;
-    say_sent(&sent, "rights-withdrawn")
+    let sent = session.call_raw(WithdrawRight::new(id)).await?;
+    print_sent(&sent, "rights-withdrawn")
 }
 
 /// Sends the answer to a rights request, or files the answer that came to a letter.
-async fn answer_request(session: &Session, args: AnswerArgs) -> Done {
+async fn answer_request(session: &Session, args: AnswerArgs) -> CliResult {
     let answer = AnswerRight {
         id: args.request,
         outcome: args.outcome,
@@ -133,7 +135,7 @@ async fn answer_request(session: &Session, args: AnswerArgs) -> Done {
         text: args.text.unwrap_or_default(),
         told: args.told,
         keep: args.company.keep,
-        until: args.company.until.end()?.map(OrText::Value),
+        until: args.company.until.parse_future()?.map(OrText::Value),
         by_hand: args.company.by_hand,
         include: args.company.include,
     };
@@ -143,7 +145,7 @@ async fn answer_request(session: &Session, args: AnswerArgs) -> Done {
 
     let has_effects = matches!(args.outcome, OutcomeWord::Done | OutcomeWord::Partly);
     if has_effects && !args.consent.yes {
-        outcome::confirm(session, &answer).await?;
+        outcome::confirm_answer(session, &answer).await?;
     }
 
     let success = if args.outcome == OutcomeWord::Extend {
@@ -151,39 +153,40 @@ async fn answer_request(session: &Session, args: AnswerArgs) -> Done {
     } else {
         "rights-answered"
     };
-    say_sent(&session.json(answer).await?, success)
+    print_sent(&session.call_raw(answer).await?, success)
 }
 
 /// Prints the message `done`, the effects of what was sent, and whether it was delivered.
 ///
 /// With `--json` it does not end the command, since the caller may still save a contract number.
-fn say_sent(answer: &Value, done: &str) -> Done {
+fn print_sent(answer: &Value, done: &str) -> CliResult {
     if is_json() {
         return print_json(answer);
     }
 
-    let sent: SentRequestJson = answers::read(answer)?;
-    let facts = facts(&sent.request);
-    say(msg!(done, ..facts))?;
-    outcome::say_effects(&sent.request, &facts)?;
-    outcome::say_left_out(&sent)?;
+    let sent: SentRequestJson = response::parse(answer)?;
+    let facts = request_facts(&sent.request);
+    print_message(msg!(done, ..facts))?;
+    outcome::print_effects(&sent.request, &facts)?;
+    outcome::print_left_out(&sent)?;
 
     let Some(status) = sent.told.first() else {
-        return say(msg!("rights-not-told", ..facts));
+        return print_message(msg!("rights-not-told", ..facts));
     };
     let Some(hindrance) = &status.because else {
-        return say(msg!("rights-delivered", ..facts));
+        return print_message(msg!("rights-delivered", ..facts));
     };
     match hindrance.known() {
-        Some(Hindrance::OlderCopy | Hindrance::Forked | Hindrance::Contested) | None => {
-            say_with_try(msg!("rights-stuck", ..facts))
-        }
-        Some(_) => crate::terminal::forms::say_told(&sent.told),
+        Some(
+            DeliveryObstacle::OlderCopy | DeliveryObstacle::Forked | DeliveryObstacle::Contested,
+        )
+        | None => print_with_hint(msg!("rights-stuck", ..facts)),
+        Some(_) => crate::terminal::formatting::print_delivery_statuses(&sent.told),
     }
 }
 
 /// Sends the request over Allod if the company's node can read it, and otherwise writes a letter.
-async fn request(session: &Session, mut args: RequestArgs) -> Done {
+async fn send_request(session: &Session, mut args: RequestArgs) -> CliResult {
     let mut request = RequestRight {
         who: args.who,
         right: args.right,
@@ -207,18 +210,18 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
                 .into();
         }
 
-        confirm(session, &request, is_by_id, args.consent).await?;
+        confirm_request(session, &request, is_by_id, args.consent).await?;
         request.who.clone_from(relationship);
-        match session.json(&request).await {
+        match session.call_raw(&request).await {
             Err(CliError::Failed(failure)) if failure.id == "peer-too-old" => {}
             answer => {
-                say_sent(&answer?, "rights-requested")?;
+                print_sent(&answer?, "rights-requested")?;
                 return args.letter.remember(session, &company.who.id).await;
             }
         }
 
         request.text = typed_text;
-        remark(msg!("letter-too-old", peer));
+        eprint_unless_json(msg!("letter-too-old", peer));
     }
 
     letters::request(session, &request, &args.letter, args.consent).await?;
@@ -227,12 +230,12 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
 
 /// Shows the request and its recipient, and asks. `is_by_id` says whether the person named the
 /// relationship by its id.
-async fn confirm(
+async fn confirm_request(
     session: &Session,
     request: &RequestRight,
     is_by_id: bool,
     consent: Consent,
-) -> Done {
+) -> CliResult {
     let peer = session.call(ShowPeer::new(&request.who)).await?;
     let facts = facts!(peer = &request.who, paths = request.paths.join(", "));
     // A correction carries values, and a forgotten peer may share its name with the company that
@@ -245,34 +248,34 @@ async fn confirm(
         )));
     }
 
-    if consent.required()?.has_reader() {
-        note(&format!(
+    if consent.require_obtainable()?.has_human_reader() {
+        eprint_line(&format!(
             "{} {}",
             translate(msg!("leaving", ..facts)),
-            shown::unproven(&peer)
+            descriptions::describe_identity(&peer)
         ));
-        note(&format!("  {}", translate(request.right.message("right"))));
+        eprint_line(&format!("  {}", translate(request.right.message("right"))));
         if !request.paths.is_empty() {
-            note(&format!("  {}", translate(msg!("rights-only", ..facts))));
+            eprint_line(&format!("  {}", translate(msg!("rights-only", ..facts))));
         }
         let text = plain(&request.text);
         if !text.is_empty() {
-            note(&format!("  {text}"));
+            eprint_line(&format!("  {text}"));
         }
 
-        outcome::note_corrections(session, request).await?;
+        outcome::eprint_corrections(session, request).await?;
         let warning = format!("letter-{}", request.right.message("warn"));
         if has_message(&warning) {
-            notice(msg!(warning, ..facts));
+            eprint_message(msg!(warning, ..facts));
         }
     }
     consent.confirm(msg!("rights-ask", ..facts)).await
 }
 
-fn row(request: &RequestJson) -> Row {
+fn request_row(request: &RequestJson) -> Row {
     let state = match request.letter.as_ref().map(|letter| &letter.proceeding) {
         Some(proceeding) if proceeding.is_in_doubt() => "doubtful",
-        Some(proceeding) if proceeding.mishap().is_some() => "bounced",
+        Some(proceeding) if proceeding.failed_mailing().is_some() => "bounced",
         _ => request.state.as_str(),
     };
     let is_stopped = matches!(
@@ -281,16 +284,16 @@ fn row(request: &RequestJson) -> Row {
     );
 
     row! {
-        "rights-column-request" => short_form(&request.request),
+        "rights-column-request" => short_id(&request.request),
         "column-peer" => request.who,
-        "column-direction" => term("rights-direction", &request.direction),
+        "column-direction" => translate_term("rights-direction", &request.direction),
         "column-what" => allod_messages::rights::subject(request, lang()),
-        "rights-column-due" => (!is_stopped).then(|| utc_day(&request.due)),
-        "column-state" => term("rights-state", state),
+        "rights-column-due" => (!is_stopped).then(|| format_utc_day(&request.due)),
+        "column-state" => translate_term("rights-state", state),
     }
 }
 
-async fn list(session: &Session, args: &RightsArgs) -> Done {
+async fn list(session: &Session, args: &RightsArgs) -> CliResult {
     let direction = if args.incoming {
         Some(RequestDirection::In)
     } else if args.outgoing {
@@ -299,18 +302,18 @@ async fn list(session: &Session, args: &RightsArgs) -> Done {
         None
     };
     session
-        .pages(ListRights::new().direction(direction), &args.page)
-        .show("rights-none", row)
+        .paged_listing(ListRights::new().direction(direction), &args.page)
+        .print("rights-none", request_row)
         .await
 }
 
-async fn show(session: &Session, id: &str) -> Done {
-    let request = session.answer(ShowRight::new(id)).await?;
+async fn show_request(session: &Session, id: &str) -> CliResult {
+    let request = session.call_or_print_json(ShowRight::new(id)).await?;
     if let Some(letter) = &request.letter {
         return letters::show(letter);
     }
 
-    let mut lines = row(&request);
+    let mut lines = request_row(&request);
     lines.extend(row! {
         "rights-column-asked" => request.asked,
         "rights-column-paths" => request.paths,
@@ -325,8 +328,8 @@ async fn show(session: &Session, id: &str) -> Done {
     }
     print_properties(&lines)?;
 
-    let facts = facts(&request);
-    outcome::show(session, &request, &facts).await?;
+    let facts = request_facts(&request);
+    outcome::print_outcome(session, &request, &facts).await?;
 
     let is_ours = request.is_ours();
     let notes = [
@@ -340,7 +343,7 @@ async fn show(session: &Session, id: &str) -> Done {
     ];
 
     if request.next.is_some() {
-        print_lines(translate_those(&notes, &facts))
+        print_lines(translate_applicable(&notes, &facts))
     } else {
         Ok(())
     }
@@ -356,10 +359,10 @@ fn explanation_row(time_label: &'static str, explanation: &ExplanationJson) -> R
     }
 }
 
-fn facts(request: &RequestJson) -> Facts {
+fn request_facts(request: &RequestJson) -> Facts {
     facts!(
         peer = &request.who,
         id = &request.request,
-        day = utc_day(&request.due)
+        day = format_utc_day(&request.due)
     )
 }

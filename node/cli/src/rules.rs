@@ -7,20 +7,23 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use crate::{
-    breaches::revoke_line,
-    peers::shown,
+    breaches::revoke_command,
+    peers::descriptions,
     terminal::{
-        Done, PagingArgs, Row, Session,
+        CliResult, PagingArgs, Row, Session,
         arguments::ListingArgs,
-        forms::{name_things, safe_text},
-        notes::Notes,
-        screen::{is_json, notice, print, print_properties, purpose_name, say, translate},
+        formatting::{describe_selectors, safe_text},
+        help_notes::HelpNotes,
+        screen::{
+            eprint_message, is_json, print, print_message, print_properties, purpose_name,
+            translate,
+        },
     },
 };
 
 commands! {
     Rules(ListingArgs<Action>) => rules,
-        Notes::items::<RuleJson>().example("allod rules add refuse --purpose marketing");
+        HelpNotes::items::<RuleJson>().example("allod rules add refuse --purpose marketing");
 }
 
 #[derive(Subcommand)]
@@ -40,36 +43,44 @@ pub struct AddArgs {
     what: Vec<String>,
 }
 
-async fn rules(session: &Session, args: ListingArgs<Action>) -> Done {
+async fn rules(session: &Session, args: ListingArgs<Action>) -> CliResult {
     match args.action {
         None => list(session, &args.page).await,
         Some(Action::Add(args)) => add(session, args).await,
-        Some(Action::Remove { rule }) => session.order(RemoveRule::new(rule), "rules-ended").await,
-        Some(Action::Keep { grant }) => session.order(KeepRuleLoan::new(grant), "rules-kept").await,
+        Some(Action::Remove { rule }) => {
+            session
+                .call_and_report(RemoveRule::new(rule), "rules-ended")
+                .await
+        }
+        Some(Action::Keep { grant }) => {
+            session
+                .call_and_report(KeepRuleLoan::new(grant), "rules-kept")
+                .await
+        }
     }
 }
 
-async fn add(session: &Session, args: AddArgs) -> Done {
+async fn add(session: &Session, args: AddArgs) -> CliResult {
     let request = AddRule {
         action: args.action,
         who: args.who,
         purposes: args.purpose,
         what: args.what,
     };
-    let rule = session.answer(request).await?;
+    let rule = session.call_or_print_json(request).await?;
     // The last cell counts the asks that the rule has answered, which are none yet.
-    print_properties(&row(&rule)[..5])?;
+    print_properties(&rule_row(&rule)[..5])?;
 
     if let Some(who) = rule.who
         && rule.action == RuleAction::Lend
     {
-        print(&shown::unproven_of(session, &who).await)?;
-        say("rules-limits")?;
+        print(&descriptions::fetch_identity_description(session, &who).await)?;
+        print_message("rules-limits")?;
     }
 
-    say(msg!("rules-added", id = rule.rule))?;
+    print_message(msg!("rules-added", id = rule.rule))?;
     for waiting in &rule.waiting {
-        say(msg!(
+        print_message(msg!(
             "rules-waiting",
             peer = &waiting.peer,
             id = &waiting.ask
@@ -78,7 +89,7 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     Ok(())
 }
 
-fn row(rule: &RuleJson) -> Row {
+fn rule_row(rule: &RuleJson) -> Row {
     let (action, selectors, no_selectors, no_purpose) = match rule.action {
         RuleAction::Refuse => (
             "rules-refuses",
@@ -108,7 +119,7 @@ fn row(rule: &RuleJson) -> Row {
         "rules-column-rule" => rule.rule,
         "rules-column-does" => translate(action),
         "column-peer" => or_placeholder(safe_text(&rule.who), no_peer),
-        "column-what" => or_placeholder(name_things(selectors), no_selectors),
+        "column-what" => or_placeholder(describe_selectors(selectors), no_selectors),
         "column-purpose" => or_placeholder(purposes, no_purpose),
         "rules-column-answered" => rule.answered,
     }
@@ -124,14 +135,14 @@ fn or_placeholder(text: String, placeholder_id: &str) -> String {
 }
 
 /// Lists the grants that rules have made, and then the rules.
-async fn list(session: &Session, page: &PagingArgs) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> CliResult {
     if !is_json() {
         for grant in session.call(ListRuleLoans::new()).await?.items {
             let facts = facts!(
                 peer = &grant.peer,
-                things = name_things(&grant.selectors),
+                things = describe_selectors(&grant.selectors),
                 when = grant.at,
-                line = revoke_line(&grant.peer, &grant.selectors),
+                line = revoke_command(&grant.peer, &grant.selectors),
                 id = &grant.grant
             );
             let advice = if grant.active {
@@ -140,23 +151,23 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
                 "rules-loan-over"
             };
 
-            say(msg!("rules-lent", ..facts))?;
-            say(msg!(advice, ..facts))?;
-            say(msg!("rules-keep", ..facts))?;
+            print_message(msg!("rules-lent", ..facts))?;
+            print_message(msg!(advice, ..facts))?;
+            print_message(msg!("rules-keep", ..facts))?;
             print("")?;
         }
     }
 
     session
-        .list(ListRules::new(), page)
-        .show("rules-none", row)
+        .unpaged_listing(ListRules::new(), page)
+        .print("rules-none", rule_row)
         .await
 }
 
 /// Prints a warning for each unusual part of an ask.
-pub fn note_flags(flags: &[AskFlagJson]) {
+pub fn warn_of_flags(flags: &[AskFlagJson]) {
     for flag in flags {
-        let things = name_things(&flag.selectors);
-        notice(msg!(format!("rules-beyond-{}", flag.beyond), things));
+        let things = describe_selectors(&flag.selectors);
+        eprint_message(msg!(format!("rules-beyond-{}", flag.beyond), things));
     }
 }

@@ -16,17 +16,21 @@ use serde_json::Value;
 use crate::{
     files::read_at_most,
     terminal::{
-        Done, PagingArgs, Row, Session, answers,
-        forms::{fit_cell, safe_text, short_form},
-        notes::Notes,
+        CliResult, PagingArgs, Row, Session,
+        formatting::{fit_cell, safe_text, short_id},
+        help_notes::HelpNotes,
+        response,
         row::print_table,
-        screen::{lang, note_more, print, print_lines, print_properties, remark, say, translate},
+        screen::{
+            eprint_unless_json, lang, print, print_lines, print_message, print_next_page_hint,
+            print_properties, translate,
+        },
     },
 };
 
 commands! {
-    Intents(IntentsArgs) => intents, Notes::items::<IntentJson>();
-    Offers(PagingArgs) => offers, Notes::items::<OwnOfferJson>();
+    Intents(IntentsArgs) => intents, HelpNotes::items::<IntentJson>();
+    Offers(PagingArgs) => offers, HelpNotes::items::<OwnOfferJson>();
 }
 
 #[derive(Args)]
@@ -71,9 +75,9 @@ pub struct MakeArgs {
     take_terms: bool,
 }
 
-async fn intents(session: &Session, args: IntentsArgs) -> Done {
+async fn intents(session: &Session, args: IntentsArgs) -> CliResult {
     if let Some(intent) = &args.intent {
-        return one_wish(&session.answer(ShowIntent::new(intent)).await?);
+        return print_wish(&session.call_or_print_json(ShowIntent::new(intent)).await?);
     }
 
     let request = ListIntents::new()
@@ -81,31 +85,31 @@ async fn intents(session: &Session, args: IntentsArgs) -> Done {
         .area(args.area)
         .from(args.from)
         .offline(args.offline);
-    let mut pages = session.pages(request, &args.page);
-    let wishes = pages.answer().await?;
+    let mut pages = session.paged_listing(request, &args.page);
+    let wishes = pages.fetch_or_print_json().await?;
     print_table(&wishes, wish_row)?;
     match wishes.first() {
-        None => say("offers-no-wishes")?,
-        Some(first) => remark(msg!("offers-wishes-how", id = &first.intent)),
+        None => print_message("offers-no-wishes")?,
+        Some(first) => eprint_unless_json(msg!("offers-wishes-how", id = &first.intent)),
     }
 
-    let IntentsJson { behind, cut, .. } = answers::read(pages.about())?;
+    let IntentsJson { behind, cut, .. } = response::parse(pages.metadata())?;
     for market in behind {
-        remark(msg!("offers-behind", market));
+        eprint_unless_json(msg!("offers-behind", market));
     }
     if cut {
-        remark("offers-cut");
+        eprint_unless_json("offers-cut");
     }
 
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
 fn wish_row(wish: &IntentJson) -> Row {
     let category = selling::category(lang(), &wish.category);
-    let disclosed = selling::tells(lang(), wish);
+    let disclosed = selling::shared_answers(lang(), wish);
     row! {
-        "offers-column-wish" => short_form(&wish.intent),
+        "offers-column-wish" => short_id(&wish.intent),
         "offers-column-from" => wish.peer.clone().unwrap_or_else(|| translate("offers-stranger")),
         "column-what" => format!("{category}, {}", safe_text(&wish.area)),
         "offers-column-says" => fit_cell(wish.says.as_text()),
@@ -115,7 +119,7 @@ fn wish_row(wish: &IntentJson) -> Row {
     }
 }
 
-fn one_wish(wish: &IntentJson) -> Done {
+fn print_wish(wish: &IntentJson) -> CliResult {
     let mut lines = wish_row(wish);
     // The table shortens the wish's text, which is shown whole here.
     for (column, cell) in &mut lines {
@@ -129,46 +133,46 @@ fn one_wish(wish: &IntentJson) -> Done {
         return Ok(());
     };
 
-    say(if accepts {
+    print_message(if accepts {
         "offers-terms-accepted"
     } else {
         "offers-terms-open"
     })?;
     for (clause, number) in wish.clauses.iter().zip(1..) {
-        print(&format!("{number:>3}. {}", clause.said(lang())))?;
+        print(&format!("{number:>3}. {}", clause.text_in(lang())))?;
     }
     Ok(())
 }
 
-async fn offers(session: &Session, page: PagingArgs) -> Done {
+async fn offers(session: &Session, page: PagingArgs) -> CliResult {
     session
-        .pages(ListOwnOffers::new(), &page)
-        .show("offers-none", offer_row)
+        .paged_listing(ListOwnOffers::new(), &page)
+        .print("offers-none", offer_row)
         .await
 }
 
 fn offer_row(offer: &OwnOfferJson) -> Row {
     let audience = match (&offer.peer, &offer.intent) {
         (Some(peer), _) => safe_text(peer),
-        (None, Some(wish)) => short_form(wish),
+        (None, Some(wish)) => short_id(wish),
         (None, None) => translate("offers-everybody"),
     };
     row! {
-        "offers-column-offer" => short_form(&offer.offer),
+        "offers-column-offer" => short_id(&offer.offer),
         "offers-column-name" => offer.name,
         "offers-column-for" => audience,
         "offers-column-price" => fit_cell(&selling::price(lang(), &offer.file)),
-        "column-state" => selling::state(lang(), offer),
+        "column-state" => selling::state_text(lang(), offer),
         "column-until" => offer.until,
         "offers-column-chosen" => fit_cell(&offer.chosen_by.join(", ")),
     }
 }
 
 /// Publishes, withdraws or makes an offer, and prints where it stands.
-pub async fn run(session: &Session, command: SellerCommand) -> Done {
+pub async fn run(session: &Session, command: SellerCommand) -> CliResult {
     let (request, done) = match command {
         SellerCommand::Publish { file } => (
-            PublishOffer::new(read_file(&file)?).to_call(),
+            PublishOffer::new(read_offer_file(&file)?).to_call(),
             "offers-published",
         ),
         SellerCommand::Withdraw { offer } => {
@@ -177,20 +181,20 @@ pub async fn run(session: &Session, command: SellerCommand) -> Done {
         SellerCommand::Make(args) => (quote_request(args)?.to_call(), "offers-made"),
     };
 
-    let offer = session.answer(request).await?;
+    let offer = session.call_or_print_json(request).await?;
     let price = selling::price(lang(), &offer.file);
-    say(msg!(done, name = &offer.name, id = &offer.offer, price))?;
-    print_lines(selling::places(lang(), &offer))?;
+    print_message(msg!(done, name = &offer.name, id = &offer.offer, price))?;
+    print_lines(selling::delivery_sentences(lang(), &offer))?;
 
     let is_public_and_open = offer.ended.is_none() && offer.peer.is_none();
     let has_no_terms = offer.file["terms"].as_array().is_some_and(Vec::is_empty);
     if is_public_and_open && has_no_terms {
-        remark("offers-no-terms");
+        eprint_unless_json("offers-no-terms");
     }
     Ok(())
 }
 
-fn quote_request(args: MakeArgs) -> Done<MakeQuote> {
+fn quote_request(args: MakeArgs) -> CliResult<MakeQuote> {
     // An offer that is only a price has no file to take a name from.
     let mut name = args.name;
     if name.is_none() && args.price.is_some() {
@@ -199,7 +203,7 @@ fn quote_request(args: MakeArgs) -> Done<MakeQuote> {
 
     let quote = QuoteRequest {
         price: args.price,
-        file: args.file.as_deref().map(read_file).transpose()?,
+        file: args.file.as_deref().map(read_offer_file).transpose()?,
         name,
         asks: if args.ask.is_empty() {
             None
@@ -213,7 +217,7 @@ fn quote_request(args: MakeArgs) -> Done<MakeQuote> {
 }
 
 /// Reads an offer's file as JSON. The node validates its members.
-fn read_file(path: &Path) -> Done<Value> {
+fn read_offer_file(path: &Path) -> CliResult<Value> {
     let bytes = read_at_most(path, FILE_MAX_BYTES as u64 + 1)?;
     Ok(offer::parse(&bytes).map_err(Failure::from)?)
 }

@@ -11,20 +11,20 @@ use clap::{Args, Subcommand};
 use strum::IntoEnumIterator;
 
 use crate::terminal::{
-    Done, Row, Session,
+    CliResult, Row, Session,
     arguments::{ListingArgs, PagingArgs},
-    forms::{say_with_try, short_form},
-    notes::Notes,
-    screen::{is_json, print, say, translate},
+    formatting::{print_with_hint, short_id},
+    help_notes::HelpNotes,
+    screen::{is_json, print, print_message, translate},
 };
 
 commands! {
     Staff(ListingArgs<Action>) => staff,
-        Notes::items::<LoginJson>()
-            .or::<AddedLoginJson>("add")
-            .or::<StaffPageJson>("open")
+        HelpNotes::items::<LoginJson>()
+            .with_option::<AddedLoginJson>("add")
+            .with_option::<StaffPageJson>("open")
             .example("allod staff add Lea --role serve");
-    Audit(AuditArgs) => audit, Notes::items::<AuditJson>().example("allod audit --by Lea");
+    Audit(AuditArgs) => audit, HelpNotes::items::<AuditJson>().example("allod audit --by Lea");
 }
 
 #[derive(Subcommand)]
@@ -51,30 +51,30 @@ pub enum Action {
     Close,
 }
 
-async fn staff(session: &Session, args: ListingArgs<Action>) -> Done {
+async fn staff(session: &Session, args: ListingArgs<Action>) -> CliResult {
     match args.action {
         None => {
             session
-                .list(ListStaff::new(), &args.page)
-                .show("staff-none", login_row)
+                .unpaged_listing(ListStaff::new(), &args.page)
+                .print("staff-none", login_row)
                 .await?;
             if is_json() {
                 Ok(())
             } else {
-                show_page(session.call(ShowStaffPage::new()).await?)
+                print_staff_page(session.call(ShowStaffPage::new()).await?)
             }
         }
         Some(Action::Add { name, role }) => {
             let added = session
-                .answer(AddLogin::new(name, Word::parse(&role)))
+                .call_or_print_json(AddLogin::new(name, Word::parse(&role)))
                 .await?;
-            say(msg!("staff-added", name = &added.name))?;
+            print_message(msg!("staff-added", name = &added.name))?;
             print(&added.password)?;
-            show_page(session.call(ShowStaffPage::new()).await?)
+            print_staff_page(session.call(ShowStaffPage::new()).await?)
         }
         Some(Action::Remove { name }) => {
-            let removed = session.answer(RemoveLogin::new(name)).await?;
-            say(msg!("staff-removed", name = &removed.name))
+            let removed = session.call_or_print_json(RemoveLogin::new(name)).await?;
+            print_message(msg!("staff-removed", name = &removed.name))
         }
         Some(Action::Open {
             address,
@@ -86,35 +86,37 @@ async fn staff(session: &Session, args: ListingArgs<Action>) -> Done {
                 behind_proxy,
                 single_sign_on,
             };
-            show_page(session.answer(request).await?)
+            print_staff_page(session.call_or_print_json(request).await?)
         }
-        Some(Action::Close) => show_page(session.answer(CloseStaffPage::new()).await?),
+        Some(Action::Close) => {
+            print_staff_page(session.call_or_print_json(CloseStaffPage::new()).await?)
+        }
     }
 }
 
 /// Prints whether the staff page is served, at which address, and how it is secured.
-fn show_page(page: StaffPageJson) -> Done {
+fn print_staff_page(page: StaffPageJson) -> CliResult {
     let Some(url) = &page.url else {
-        return say_with_try("staff-closed");
+        return print_with_hint("staff-closed");
     };
     if page.failing {
-        return say_with_try(msg!("staff-failing", url));
+        return print_with_hint(msg!("staff-failing", url));
     }
 
     match page.certificate {
         Some(certificate) => {
-            say(msg!("staff-open", url))?;
-            say(msg!("staff-certificate", url, until = certificate.until))?;
+            print_message(msg!("staff-open", url))?;
+            print_message(msg!("staff-certificate", url, until = certificate.until))?;
             print(&certificate.fingerprint)?;
         }
-        None => say(msg!("staff-open-proxy", url))?,
+        None => print_message(msg!("staff-open-proxy", url))?,
     }
 
     let Some(secret) = page.proxy_secret else {
         return Ok(());
     };
 
-    say("staff-proxy-secret")?;
+    print_message("staff-proxy-secret")?;
     print(&secret)
 }
 
@@ -136,17 +138,17 @@ pub struct AuditArgs {
     page: PagingArgs,
 }
 
-async fn audit(session: &Session, args: AuditArgs) -> Done {
+async fn audit(session: &Session, args: AuditArgs) -> CliResult {
     let request = ListAudit::new().customer(args.customer).by(args.by);
     session
-        .pages(request, &args.page)
-        .show("audit-none", audit_row)
+        .paged_listing(request, &args.page)
+        .print("audit-none", audit_row)
         .await
 }
 
 fn audit_row(entry: &AuditJson) -> Row {
     let actor = match &entry.by_id {
-        Some(id) if entry.by_kind == ActorKind::Key => format!("{} ({})", entry.by, short_form(id)),
+        Some(id) if entry.by_kind == ActorKind::Key => format!("{} ({})", entry.by, short_id(id)),
         _ => entry.by.clone(),
     };
     let subjects = allod_messages::audit::subjects(crate::terminal::screen::lang(), entry);

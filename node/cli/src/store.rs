@@ -3,26 +3,26 @@
 
 use std::{num::ParseIntError, path::PathBuf};
 
-use allod_client::shards::listed;
+use allod_client::shards::format_shards;
 use allod_core::{computer::blocking, failure::NodeRefusal};
 use allod_home::{
     config::PostgresSettings,
-    database::{self, joining, moving::Move, new_secret, restoring::Unserved},
-    vault_file::Key,
+    database::{self, join, migrate::Move, new_secret, rewind::UnservedShard},
+    vault_file::VaultSecret,
 };
 use clap::{Args, Subcommand};
 use serde::Serialize;
 
 use crate::terminal::{
-    Consent, Done, Session,
-    asking::{Source, passphrase_question},
-    notes::Notes,
-    screen::{end_if_json, remark, say},
+    CliResult, Consent, Session,
+    help_notes::HelpNotes,
+    prompt::{PassphraseSource, passphrase_question},
+    screen::{end_if_json, eprint_unless_json, print_message},
 };
 
 commands! {
     Store(StoreArgs) => store,
-        Notes::keys(concat!(
+        HelpNotes::keys(concat!(
             r#"move {"shard","rows"}; join {"shard"}; "#,
             r#"restored {"shard","other_shards":[]}; secret {"done"}"#
         ))
@@ -39,13 +39,13 @@ pub struct StoreArgs {
 enum Action {
     Move {
         #[command(flatten)]
-        files: Files,
+        files: DatabaseFileArgs,
         #[arg(long, value_name = "FILE")]
         passphrase_file: Option<PathBuf>,
     },
     Join {
         #[command(flatten)]
-        files: Files,
+        files: DatabaseFileArgs,
         #[arg(long, value_name = "N|new", value_parser = parse_shard_choice)]
         shard: ShardChoice,
     },
@@ -60,7 +60,7 @@ enum Action {
 }
 
 #[derive(Args)]
-struct Files {
+struct DatabaseFileArgs {
     #[arg(long, value_name = "FILE")]
     url_file: PathBuf,
     #[arg(long, value_name = "FILE")]
@@ -78,28 +78,29 @@ fn parse_shard_choice(text: &str) -> Result<ShardChoice, ParseIntError> {
     Ok(ShardChoice(Some(text.parse()?)))
 }
 
-async fn store(session: &Session, args: StoreArgs) -> Done {
+async fn store(session: &Session, args: StoreArgs) -> CliResult {
     match args.action {
         Action::Move {
             files,
             passphrase_file,
-        } => move_in(session, files, passphrase_file).await,
+        } => move_to_database(session, files, passphrase_file).await,
         Action::Join { files, shard } => join(session, files, shard).await,
-        Action::Restored { consent } => restored(session, consent).await,
+        Action::Restored { consent } => accept_restored_shard(session, consent).await,
         Action::Secret { new_file } => replace_secret(session, new_file).await,
     }
 }
 
 /// Checks both files, and warns if other users can read one.
-async fn checked(session: &Session, files: Files) -> Done<PostgresSettings> {
-    let Files {
+async fn validate_files(session: &Session, files: DatabaseFileArgs) -> CliResult<PostgresSettings> {
+    let DatabaseFileArgs {
         url_file,
         secret_file,
     } = files;
     let home = session.home.clone();
-    let files = blocking(move || database::lasting(&home, &url_file, &secret_file)).await?;
-    for path in database::open_to_others(&files.url_file, &files.secret_file) {
-        remark(msg!("store-file-open", path = path.display()));
+    let files =
+        blocking(move || database::settings_for_files(&home, &url_file, &secret_file)).await?;
+    for path in database::files_readable_by_others(&files.url_file, &files.secret_file) {
+        eprint_unless_json(msg!("store-file-open", path = path.display()));
     }
     Ok(files)
 }
@@ -110,29 +111,33 @@ struct MovedJson {
     rows: u64,
 }
 
-async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBuf>) -> Done {
+async fn move_to_database(
+    session: &Session,
+    files: DatabaseFileArgs,
+    passphrase_file: Option<PathBuf>,
+) -> CliResult {
     let home = session.home.clone();
-    let settings = checked(session, files).await?;
+    let settings = validate_files(session, files).await?;
     let secret = settings.secret_file.display().to_string();
     let prepared = blocking(move || Move::prepare(&home, settings)).await?;
 
     let has_passphrase = prepared.needs_passphrase()?;
     let key = if has_passphrase {
-        let source = Source::find(passphrase_file.as_deref())?;
-        Key::Passphrase(source.read(passphrase_question(session)).await?)
+        let source = PassphraseSource::find(passphrase_file.as_deref())?;
+        VaultSecret::Passphrase(source.read(passphrase_question(session)).await?)
     } else {
-        Key::None
+        VaultSecret::None
     };
     let rows = blocking(move || prepared.finish(&key)).await?;
 
     end_if_json(&MovedJson { shard: 0, rows })?;
-    say(msg!("store-moved", rows))?;
+    print_message(msg!("store-moved", rows))?;
     if has_passphrase {
-        say("store-moved-passphrase")?;
+        print_message("store-moved-passphrase")?;
     }
 
-    say(msg!("store-moved-secret", secret))?;
-    say("store-moved-next")
+    print_message(msg!("store-moved-secret", secret))?;
+    print_message("store-moved-next")
 }
 
 #[derive(Serialize)]
@@ -141,19 +146,23 @@ struct JoinedJson {
 }
 
 /// Makes this home the standby of an existing shard, or the writer of a new one.
-async fn join(session: &Session, files: Files, ShardChoice(existing_shard): ShardChoice) -> Done {
+async fn join(
+    session: &Session,
+    files: DatabaseFileArgs,
+    ShardChoice(existing_shard): ShardChoice,
+) -> CliResult {
     let home = session.home.clone();
-    let files = checked(session, files).await?;
-    let (shard, name) = blocking(move || joining::join(&home, &files, existing_shard)).await?;
+    let files = validate_files(session, files).await?;
+    let (shard, name) = blocking(move || join::join(&home, &files, existing_shard)).await?;
 
     end_if_json(&JoinedJson { shard })?;
-    say(msg!(
+    print_message(msg!(
         "store-joined",
         shard,
         home = session.home.display(),
         name
     ))?;
-    say(if existing_shard.is_some() {
+    print_message(if existing_shard.is_some() {
         "store-joined-standby"
     } else {
         "store-joined-new"
@@ -167,11 +176,11 @@ struct RestoredJson<'a> {
 }
 
 /// Puts a shard back into service after its database was restored from a backup.
-async fn restored(session: &Session, consent: Consent) -> Done {
+async fn accept_restored_shard(session: &Session, consent: Consent) -> CliResult {
     let home = session.home.clone();
-    let unserved = blocking(move || Unserved::find(&home)).await?;
+    let unserved = blocking(move || UnservedShard::find(&home)).await?;
     let shard = u64::from(unserved.number());
-    if !unserved.is_noticed() {
+    if !unserved.is_rewind_noticed() {
         if consent.is_missing() {
             return Err(NodeRefusal::ShardNotBehind { shard }.into());
         }
@@ -189,20 +198,23 @@ async fn restored(session: &Session, consent: Consent) -> Done {
         "store-restored-lost",
         "store-restored-systems",
     ] {
-        say(msg!(line, shard))?;
+        print_message(msg!(line, shard))?;
     }
 
     if !others.is_empty() {
-        say(msg!("store-restored-others", shards = listed(&others)))?;
+        print_message(msg!(
+            "store-restored-others",
+            shards = format_shards(&others)
+        ))?;
     }
-    say("store-restored-next")
+    print_message("store-restored-next")
 }
 
-async fn replace_secret(session: &Session, new_file: PathBuf) -> Done {
+async fn replace_secret(session: &Session, new_file: PathBuf) -> CliResult {
     let home = session.home.clone();
     let new = new_file.display().to_string();
     let old = blocking(move || new_secret::replace(&home, &new_file)).await?;
     end_if_json(&allod_api::DoneJson::done())?;
-    say("store-secret-replaced")?;
-    say(msg!("store-secret-next", new, old))
+    print_message("store-secret-replaced")?;
+    print_message(msg!("store-secret-next", new, old))
 }

@@ -17,7 +17,7 @@ use allod_messages::{
 };
 use allod_protocol::{
     model::{id::AskId, refusal::Refusal},
-    sharing::terms::{AgreementId, ProposalId, clauses::READY, sets},
+    sharing::terms::{AgreementId, ProposalId, clauses::PREDEFINED, sets},
     step::command::Delivery,
 };
 use clap::{Args, Subcommand, ValueEnum};
@@ -26,27 +26,28 @@ use serde::Serialize;
 
 use crate::{
     companies::say_how_to_address,
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        CliError, Done, Explained, PagingArgs, Row, Session,
-        arguments::{ListingArgs, Until},
-        forms::{safe_text, short_form},
+        CliError, CliResult, ExplainError, PagingArgs, Row, Session,
+        arguments::{ListingArgs, UntilArg},
+        formatting::{safe_text, short_id},
+        help_notes::HelpNotes,
         letter_files,
-        notes::Notes,
         row::print_table,
         screen::{
-            end_if_json, has_message, is_json, json_or, lang, local_time, print, print_bytes,
-            print_json, print_lines, print_properties, purpose_name, say, term, translate,
+            end_if_json, format_local_time, has_message, is_json, lang, parse_or_print_json, print,
+            print_bytes, print_json, print_lines, print_message, print_properties, purpose_name,
+            translate, translate_term,
         },
     },
 };
 
 commands! {
     Terms(ListingArgs<Action>) => terms,
-        Notes::items::<TermsJson>().example("allod terms new mine SD-BASE-DP no-ads");
-    Agreements(AgreementsArgs) => agreements, Notes::items::<AgreementJson>();
+        HelpNotes::items::<TermsJson>().example("allod terms new mine SD-BASE-DP no-ads");
+    Agreements(AgreementsArgs) => agreements, HelpNotes::items::<AgreementJson>();
     Receipt(ReceiptArgs) => receipt,
-        Notes::keys(concat!(
+        HelpNotes::keys(concat!(
             r#"{"@context","@type","dct:identifier","dpv:hasProcess","#,
             r#""agreement","signatures",…}"#
         ))
@@ -99,17 +100,17 @@ pub struct ProposeArgs {
     #[arg(value_name = "REF")]
     set: String,
     #[command(flatten)]
-    until: Until,
+    until: UntilArg,
     #[arg(long, value_name = "FILE")]
     to: Option<PathBuf>,
 }
 
-async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
+async fn terms(session: &Session, args: ListingArgs<Action>) -> CliResult {
     let Some(action) = args.action else {
         return list(session, &args.page).await;
     };
     match action {
-        Action::Clauses => ready_clauses(),
+        Action::Clauses => list_built_in_clauses(),
         Action::Show { set } => show_by_reference(session, set).await,
         Action::New {
             name,
@@ -121,10 +122,12 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
                 clauses,
                 replace,
             };
-            print_saved_set(&session.answer(request).await?, "terms-written")
+            print_saved_set(&session.call_or_print_json(request).await?, "terms-written")
         }
         Action::Default { set, scope } => {
-            let set = session.answer(SetDefaultTerms { name: set, scope }).await?;
+            let set = session
+                .call_or_print_json(SetDefaultTerms { name: set, scope })
+                .await?;
             let success = if set.terms == sets::BUILT_IN {
                 "terms-chosen-built-in"
             } else {
@@ -151,7 +154,10 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
                 answer,
                 terms: set,
             };
-            show_proposal(&session.answer(request).await?, Detail::Sentences)
+            print_proposal(
+                &session.call_or_print_json(request).await?,
+                ClauseDetail::Sentences,
+            )
         }
         Action::Accept { sets, none } => {
             let id = if none {
@@ -160,31 +166,35 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
                 "terms-accepting"
             };
             session
-                .order(AcceptTerms::new(&sets), msg!(id, names = sets.join(", ")))
+                .call_and_report(AcceptTerms::new(&sets), msg!(id, names = sets.join(", ")))
                 .await
         }
     }
 }
 
 /// Shows a proposal, an agreement or the terms of an ask by its id, or a set of terms by its name.
-async fn show_by_reference(session: &Session, reference: String) -> Done {
+async fn show_by_reference(session: &Session, reference: String) -> CliResult {
     if reference.starts_with(ProposalId::PREFIX) || reference.starts_with(AgreementId::PREFIX) {
-        let proposal = session.answer(ShowProposal::new(reference)).await?;
-        show_proposal(&proposal, Detail::MachineLines)?;
+        let proposal = session
+            .call_or_print_json(ShowProposal::new(reference))
+            .await?;
+        print_proposal(&proposal, ClauseDetail::WithMachineForm)?;
         if proposal.direction == AskWay::Out {
-            print(&shown::unproven_of(session, &proposal.who).await)?;
+            print(&descriptions::fetch_identity_description(session, &proposal.who).await)?;
         }
         Ok(())
     } else if reference.starts_with(AskId::PREFIX) {
-        show_ask(session, reference).await
+        show_terms_of_ask(session, reference).await
     } else {
-        let set = session.answer(ShowTerms::new(reference)).await?;
-        show_set(&set, Detail::MachineLines)
+        let set = session
+            .call_or_print_json(ShowTerms::new(reference))
+            .await?;
+        print_set(&set, ClauseDetail::WithMachineForm)
     }
 }
 
 /// Lists the purposes for which a set of terms is the default, and whether it is accepted.
-fn used_for(set: &TermsJson) -> String {
+fn describe_scopes(set: &TermsJson) -> String {
     let mut scopes = Vec::new();
     for scope in &set.default_for {
         let id = format!("terms-scope-{scope}");
@@ -200,49 +210,56 @@ fn used_for(set: &TermsJson) -> String {
     scopes.join(", ")
 }
 
-async fn list(session: &Session, page: &PagingArgs) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> CliResult {
     session
-        .list(ListTerms::new(), page)
-        .show("terms-none", |set| {
+        .unpaged_listing(ListTerms::new(), page)
+        .print("terms-none", |set| {
             row! {
                 "column-agreement" => set.terms,
                 "terms-column-name" => title(&set.terms, lang()),
                 "terms-column-clauses" => set.clauses.len(),
-                "terms-column-used" => used_for(set),
+                "terms-column-used" => describe_scopes(set),
             }
         })
         .await?;
-    if is_json() { Ok(()) } else { say("terms-more") }
+    if is_json() {
+        Ok(())
+    } else {
+        print_message("terms-more")
+    }
 }
 
-fn ready_clauses() -> Done {
-    let clauses: Vec<ClauseJson> = READY.iter().map(|ready| (&ready.clause()).into()).collect();
+fn list_built_in_clauses() -> CliResult {
+    let clauses: Vec<ClauseJson> = PREDEFINED
+        .iter()
+        .map(|ready| (&ready.to_clause()).into())
+        .collect();
     end_if_json(&Items::from_iter(&clauses))?;
     print_table(&clauses, |clause| {
         row! {
             "terms-column-word" => clause.clause,
-            "terms-column-kept" => term("terms-kept", &clause.kept_by),
-            "terms-column-sentence" => clause.said(lang()),
+            "terms-column-kept" => translate_term("terms-kept", &clause.kept_by),
+            "terms-column-sentence" => clause.text_in(lang()),
         }
     })
 }
 
 /// Whether a clause's machine-readable form is printed below its sentence.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Detail {
+enum ClauseDetail {
     Sentences,
-    MachineLines,
+    WithMachineForm,
 }
 
-fn clause_lines(clauses: &[ClauseJson], detail: Detail) -> Vec<String> {
+fn clause_lines(clauses: &[ClauseJson], detail: ClauseDetail) -> Vec<String> {
     let mut lines = Vec::new();
     for (clause, number) in clauses.iter().zip(1..) {
         lines.push(format!(
             "{number:>3}. {} ({})",
-            clause.said(lang()),
-            term("terms-kept", &clause.kept_by)
+            clause.text_in(lang()),
+            translate_term("terms-kept", &clause.kept_by)
         ));
-        if detail == Detail::MachineLines {
+        if detail == ClauseDetail::WithMachineForm {
             lines.push(format!("     {}", safe_text(&clause.machine)));
         }
     }
@@ -269,22 +286,22 @@ fn change_lines(changes: &[TermsChangeJson]) -> Vec<String> {
 
 fn quote_clause(clause: Option<&ClauseJson>) -> String {
     match clause {
-        Some(clause) => translate(msg!("terms-quoted", text = clause.said(lang()))),
+        Some(clause) => translate(msg!("terms-quoted", text = clause.text_in(lang()))),
         None => translate("terms-says-nothing"),
     }
 }
 
-fn show_set(set: &TermsJson, detail: Detail) -> Done {
+fn print_set(set: &TermsJson, detail: ClauseDetail) -> CliResult {
     print_properties(&row! {
         "column-agreement" => title(&set.terms, lang()),
-        "terms-column-used" => used_for(set),
+        "terms-column-used" => describe_scopes(set),
     })?;
     print_lines(clause_lines(&set.clauses, detail))
 }
 
 /// Prints a set that was just written or chosen, any warnings about it, and the message `success`.
-fn print_saved_set(set: &TermsJson, success: &str) -> Done {
-    show_set(set, Detail::Sentences)?;
+fn print_saved_set(set: &TermsJson, success: &str) -> CliResult {
+    print_set(set, ClauseDetail::Sentences)?;
 
     let machine_forms = set
         .clauses
@@ -292,30 +309,30 @@ fn print_saved_set(set: &TermsJson, success: &str) -> Done {
         .map(|clause| clause.machine.as_str())
         .collect_vec();
     if !sets::covers_basics(&machine_forms) {
-        say("terms-weaker")?;
+        print_message("terms-weaker")?;
     }
 
     let facts = facts!(name = for_shell(&set.terms));
     if set.clauses.iter().any(ClauseJson::is_own) {
-        say(msg!("terms-own-words", ..facts))?;
+        print_message(msg!("terms-own-words", ..facts))?;
     }
-    say(msg!(success, ..facts))
+    print_message(msg!(success, ..facts))
 }
 
 /// Prints a proposal's state and clauses, and the commands that answer it.
-fn show_proposal(proposal: &ProposalJson, detail: Detail) -> Done {
-    let id = short_form(proposal.agreement.as_ref().unwrap_or(&proposal.proposal));
+fn print_proposal(proposal: &ProposalJson, detail: ClauseDetail) -> CliResult {
+    let id = short_id(proposal.agreement.as_ref().unwrap_or(&proposal.proposal));
     let facts = facts!(peer = &proposal.who, id = &id);
     print(&format!(
         "{} ({id})",
-        translate(msg!(proposal.standing(), ..facts))
+        translate(msg!(proposal.state_message_id(), ..facts))
     ))?;
     print_lines(clause_lines(&proposal.clauses, detail))?;
     if proposal.until.is_some() {
-        say(msg!("terms-until", day = proposal.until))?;
+        print_message(msg!("terms-until", day = proposal.until))?;
     }
     if !proposal.changes.is_empty() && proposal.direction == AskWay::Out {
-        say(msg!("terms-changes", ..facts))?;
+        print_message(msg!("terms-changes", ..facts))?;
         print_lines(change_lines(&proposal.changes))?;
     }
 
@@ -324,21 +341,21 @@ fn show_proposal(proposal: &ProposalJson, detail: Detail) -> Done {
         .iter()
         .any(|status| status.state != Delivery::Delivered)
     {
-        say(msg!("terms-queued", ..facts))?;
+        print_message(msg!("terms-queued", ..facts))?;
     }
 
     for answer in &proposal.answers {
         let insists = *answer == TermsAnswerWord::Decline && proposal.direction == AskWay::Out;
         if insists {
-            say(msg!("terms-next-insist", ..facts))?;
+            print_message(msg!("terms-next-insist", ..facts))?;
         } else {
-            say(msg!(format!("terms-next-{answer}"), ..facts))?;
+            print_message(msg!(format!("terms-next-{answer}"), ..facts))?;
         }
     }
     Ok(())
 }
 
-async fn show_ask(session: &Session, id: String) -> Done {
+async fn show_terms_of_ask(session: &Session, id: String) -> CliResult {
     let AskDetailJson {
         ask: AskJson { ask, peer, .. },
         under,
@@ -349,10 +366,10 @@ async fn show_ask(session: &Session, id: String) -> Done {
     };
 
     end_if_json(&choice)?;
-    print_lines(choice_lines(&ask, &peer, Some(&choice)))?;
-    print(&shown::unproven_of(session, &peer).await)?;
+    print_lines(terms_choice_lines(&ask, &peer, Some(&choice)))?;
+    print(&descriptions::fetch_identity_description(session, &peer).await)?;
     if choice.state == TermsState::BuiltIn {
-        print_lines(clause_lines(&choice.clauses, Detail::Sentences))?;
+        print_lines(clause_lines(&choice.clauses, ClauseDetail::Sentences))?;
     }
 
     let company_clauses = choice
@@ -361,22 +378,25 @@ async fn show_ask(session: &Session, id: String) -> Done {
         .filter_map(|change| change.company)
         .collect_vec();
     if !company_clauses.is_empty() {
-        say("terms-page-machine")?;
+        print_message("terms-page-machine")?;
     }
-    print_lines(clause_lines(&company_clauses, Detail::MachineLines))
+    print_lines(clause_lines(
+        &company_clauses,
+        ClauseDetail::WithMachineForm,
+    ))
 }
 
 /// Returns the lines about the terms that a person reads before answering an ask. The built-in
 /// terms have none.
-pub fn choice_lines(ask: &str, peer: &str, choice: Option<&TermsChoiceJson>) -> Vec<String> {
+pub fn terms_choice_lines(ask: &str, peer: &str, choice: Option<&TermsChoiceJson>) -> Vec<String> {
     let Some(choice) = choice.filter(|choice| choice.state != TermsState::BuiltIn) else {
         return Vec::new();
     };
 
     let facts = facts!(peer, id = choice.proposal.as_deref().unwrap_or(ask));
-    let mut lines = vec![translate(msg!(choice.standing(), ..facts))];
+    let mut lines = vec![translate(msg!(choice.state_message_id(), ..facts))];
     if choice.changes.is_empty() {
-        lines.extend(clause_lines(&choice.clauses, Detail::Sentences));
+        lines.extend(clause_lines(&choice.clauses, ClauseDetail::Sentences));
     }
 
     lines.extend(change_lines(&choice.changes));
@@ -396,14 +416,14 @@ struct ProposedByLetterJson<'a> {
 }
 
 /// Sends terms through Allod, or writes a letter to a company that cannot sign there.
-async fn propose(session: &Session, args: ProposeArgs) -> Done {
-    let until = args.until.end()?;
+async fn propose(session: &Session, args: ProposeArgs) -> CliResult {
+    let until = args.until.parse_future()?;
     let request = ProposeTerms::new(&args.who, &args.set).until(until);
-    match session.try_json(request).await {
-        Err(ClientError::Answered(error)) if needs_letter(&error.id) => {}
+    match session.try_call_raw(request).await {
+        Err(ClientError::Rejected(error)) if needs_letter(&error.id) => {}
         answer => {
-            let proposal = json_or(&answer.explained(session)?)?;
-            return show_proposal(&proposal, Detail::Sentences);
+            let proposal = parse_or_print_json(&answer.explain_error(session)?)?;
+            return print_proposal(&proposal, ClauseDetail::Sentences);
         }
     }
 
@@ -417,7 +437,7 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
 }
 
 /// Saves and prints a letter that proposes the terms.
-async fn propose_by_letter(session: &Session, args: ProposeArgs) -> Done {
+async fn propose_by_letter(session: &Session, args: ProposeArgs) -> CliResult {
     let letter = session
         .call(WriteTermsLetter::new(&args.set, &args.who).lang(lang().as_str()))
         .await?;
@@ -441,7 +461,7 @@ async fn propose_by_letter(session: &Session, args: ProposeArgs) -> Done {
         say_how_to_address(&company.who);
     }
 
-    say(msg!(
+    print_message(msg!(
         "terms-letter-written",
         peer = company.who.company,
         files = files.join(", ")
@@ -456,39 +476,39 @@ pub struct AgreementsArgs {
     page: PagingArgs,
 }
 
-async fn proposals(session: &Session, args: AgreementsArgs) -> Done {
+async fn proposals(session: &Session, args: AgreementsArgs) -> CliResult {
     session
-        .pages(ListProposals::new().who(args.peer), &args.page)
-        .show("terms-none", |proposal| {
+        .paged_listing(ListProposals::new().who(args.peer), &args.page)
+        .print("terms-none", |proposal| {
             row! {
-                "terms-column-proposal" => short_form(&proposal.proposal),
+                "terms-column-proposal" => short_id(&proposal.proposal),
                 "column-at" => proposal.at,
-                "column-state" => msg!(proposal.standing(), peer = &proposal.who),
+                "column-state" => msg!(proposal.state_message_id(), peer = &proposal.who),
             }
         })
         .await
 }
 
-async fn agreements(session: &Session, args: AgreementsArgs) -> Done {
+async fn agreements(session: &Session, args: AgreementsArgs) -> CliResult {
     session
-        .pages(ListAgreements::new().who(args.peer), &args.page)
-        .show("terms-no-agreements", agreement_row)
+        .paged_listing(ListAgreements::new().who(args.peer), &args.page)
+        .print("terms-no-agreements", agreement_row)
         .await
 }
 
 fn agreement_row(agreement: &AgreementJson) -> Row {
     let terms = if agreement.terms.starts_with(ProposalId::PREFIX) {
-        short_form(&agreement.terms)
+        short_id(&agreement.terms)
     } else {
         plain(&agreement.terms)
     };
     let until = if agreement.ended {
         translate("terms-ended")
     } else {
-        local_time(&agreement.until)
+        format_local_time(&agreement.until)
     };
     row! {
-        "terms-column-agreement" => short_form(&agreement.agreement),
+        "terms-column-agreement" => short_id(&agreement.agreement),
         "column-peer" => agreement.who,
         "column-agreement" => terms,
         "terms-column-signed" => agreement.since,
@@ -497,7 +517,7 @@ fn agreement_row(agreement: &AgreementJson) -> Row {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-enum Format {
+enum ReceiptFormat {
     Text,
     Iso27560,
 }
@@ -506,12 +526,12 @@ enum Format {
 pub struct ReceiptArgs {
     grant: String,
     #[arg(long)]
-    format: Option<Format>,
+    format: Option<ReceiptFormat>,
 }
 
-async fn receipt(session: &Session, args: ReceiptArgs) -> Done {
-    let receipt = session.json(ShowReceipt::new(&args.grant)).await?;
-    if is_json() || args.format == Some(Format::Iso27560) {
+async fn receipt(session: &Session, args: ReceiptArgs) -> CliResult {
+    let receipt = session.call_raw(ShowReceipt::new(&args.grant)).await?;
+    if is_json() || args.format == Some(ReceiptFormat::Iso27560) {
         return print_json(&receipt);
     }
     print_bytes(receipt_text(&receipt, lang()).as_bytes())

@@ -9,17 +9,17 @@ use allod_protocol::exchanges::threads::MessageState;
 use clap::{Args, Subcommand};
 
 use crate::terminal::{
-    Done, PagingArgs, Row, Session,
-    forms::safe_text,
-    notes::Notes,
-    screen::{local_time, note_more, print, say, translate},
+    CliResult, PagingArgs, Row, Session,
+    formatting::safe_text,
+    help_notes::HelpNotes,
+    screen::{format_local_time, print, print_message, print_next_page_hint, translate},
 };
 
 commands! {
     Message(MessageArgs) => message,
-        Notes::json::<MessageJson>().example("allod message Ana 'Your order is ready.'");
+        HelpNotes::json::<MessageJson>().example("allod message Ana 'Your order is ready.'");
     Messages(MessagesArgs) => messages,
-        Notes::items::<ThreadJson>().or::<allod_api::Items<MessageJson>>("PEER");
+        HelpNotes::items::<ThreadJson>().with_option::<allod_api::Items<MessageJson>>("PEER");
 }
 
 #[derive(Args)]
@@ -30,8 +30,10 @@ pub struct MessageArgs {
     text: String,
 }
 
-async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> Done {
-    let sent = session.answer(SendMessage::new(&peer, text)).await?;
+async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> CliResult {
+    let sent = session
+        .call_or_print_json(SendMessage::new(&peer, text))
+        .await?;
     let id = match sent.state.known() {
         Some(MessageState::Delivered) => "threads-sent-delivered",
         Some(MessageState::Waiting) => "threads-sent-waiting",
@@ -39,7 +41,7 @@ async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> 
         Some(MessageState::NotDelivered) => "threads-sent-not-delivered",
         _ => "threads-sent-unconfirmed",
     };
-    say(msg!(id, peer = &peer))
+    print_message(msg!(id, peer = &peer))
 }
 
 #[derive(Args)]
@@ -55,40 +57,40 @@ pub struct MessagesArgs {
 
 #[derive(Subcommand)]
 pub enum Action {
-    Mute(Whose),
-    Unmute(Whose),
-    Done(Whose),
+    Mute(PeerArg),
+    Unmute(PeerArg),
+    Done(PeerArg),
 }
 
 #[derive(Args)]
-pub struct Whose {
+pub struct PeerArg {
     #[arg(value_name = "PEER")]
     peer: String,
 }
 
-async fn messages(session: &Session, args: MessagesArgs) -> Done {
+async fn messages(session: &Session, args: MessagesArgs) -> CliResult {
     match (args.action, args.peer) {
-        (Some(Action::Mute(Whose { peer })), _) => {
+        (Some(Action::Mute(PeerArg { peer })), _) => {
             session
-                .order(MutePeer::new(&peer), msg!("threads-muted", peer = &peer))
+                .call_and_report(MutePeer::new(&peer), msg!("threads-muted", peer = &peer))
                 .await
         }
-        (Some(Action::Unmute(Whose { peer })), _) => {
+        (Some(Action::Unmute(PeerArg { peer })), _) => {
             let request = UnmutePeer::new(&peer);
             session
-                .order(request, msg!("threads-unmuted", peer = &peer))
+                .call_and_report(request, msg!("threads-unmuted", peer = &peer))
                 .await
         }
-        (Some(Action::Done(Whose { peer })), _) => {
+        (Some(Action::Done(PeerArg { peer })), _) => {
             session
-                .order(SettleThread::new(&peer), "threads-settled")
+                .call_and_report(SettleThread::new(&peer), "threads-settled")
                 .await
         }
-        (None, Some(peer)) => thread(session, &peer, &args.page).await,
+        (None, Some(peer)) => show_thread(session, &peer, &args.page).await,
         (None, None) => {
             session
-                .pages(ListThreads::new(), &args.page)
-                .show("threads-none", thread_row)
+                .paged_listing(ListThreads::new(), &args.page)
+                .print("threads-none", thread_row)
                 .await
         }
     }
@@ -98,28 +100,28 @@ fn thread_row(thread: &ThreadJson) -> Row {
     row! {
         "column-peer" => thread.peer,
         "column-at" => thread.at,
-        "column-state" => thread.standing().map(translate),
+        "column-state" => thread.state_message_id().map(translate),
     }
 }
 
 /// Prints the newest message last, where a terminal shows it.
-async fn thread(session: &Session, peer: &str, page: &PagingArgs) -> Done {
-    let mut pages = session.pages(ShowThread::new(peer), page);
-    let messages = pages.answer().await?;
+async fn show_thread(session: &Session, peer: &str, page: &PagingArgs) -> CliResult {
+    let mut pages = session.paged_listing(ShowThread::new(peer), page);
+    let messages = pages.fetch_or_print_json().await?;
     if messages.is_empty() {
-        say("threads-none")?;
+        print_message("threads-none")?;
     }
 
     for message in messages.iter().rev() {
         // A text stays on its one line, so that it can't pass for a further message.
-        let at = local_time(&message.at);
-        let standing = translate(message.standing());
+        let at = format_local_time(&message.at);
+        let standing = translate(message.state_message_id());
         print(&format!("{at}  {standing}\n  {}", safe_text(&message.text)))?;
     }
-    if pages.about()["muted"] == true {
-        say(msg!("threads-to-unmute", peer, name = for_shell(peer)))?;
+    if pages.metadata()["muted"] == true {
+        print_message(msg!("threads-to-unmute", peer, name = for_shell(peer)))?;
     }
 
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }

@@ -3,19 +3,19 @@
 
 use std::sync::{Arc, Weak};
 
-use allod_core::system::{Environment, reached};
+use allod_core::system::{Environment, wait_for_flag};
 use axum::{extract::Request, response::Response};
 use futures::future::BoxFuture;
 use tokio::sync::{oneshot, watch};
 
-use crate::{ClientError, Pending, Transport, broken};
+use crate::{ClientError, PendingAnswer, Transport, broken};
 
 /// The transport from a page to its own node. It does not keep that node alive.
-pub struct Direct(Weak<Server>);
+pub struct Direct(Weak<InProcessServer>);
 
-struct Server {
+struct InProcessServer {
     environment: &'static dyn Environment,
-    answer: Box<dyn Fn(Request) -> BoxFuture<'static, Response> + Send + Sync>,
+    handler: Box<dyn Fn(Request) -> BoxFuture<'static, Response> + Send + Sync>,
 }
 
 impl Direct {
@@ -26,15 +26,15 @@ impl Direct {
         stopping: watch::Receiver<bool>,
         handler: impl Fn(Request) -> BoxFuture<'static, Response> + Send + Sync + 'static,
     ) -> Self {
-        let server = Arc::new(Server {
+        let server = Arc::new(InProcessServer {
             environment,
-            answer: Box::new(handler),
+            handler: Box::new(handler),
         });
         let direct = Self(Arc::downgrade(&server));
 
         // This task holds the only strong reference.
         environment.spawn(Box::pin(async move {
-            reached(stopping).await;
+            wait_for_flag(stopping).await;
             drop(server);
         }));
         direct
@@ -42,12 +42,12 @@ impl Direct {
 }
 
 impl Transport for Direct {
-    fn send(&self, request: Request) -> Pending<'_, Response> {
+    fn send(&self, request: Request) -> PendingAnswer<'_, Response> {
         let Some(server) = self.0.upgrade() else {
             return Box::pin(async { Err(ClientError::NotRunning) });
         };
 
-        let answer = (server.answer)(request);
+        let answer = (server.handler)(request);
         let (mut caller, response) = oneshot::channel();
 
         // In a task of its own, a handler runs beside its caller, and a panic breaks only this
@@ -82,7 +82,7 @@ mod tests {
     #[tokio::test]
     async fn a_handler_that_panics_breaks_only_its_request() {
         let (_stop, stopping) = watch::channel(false);
-        let client = Client::over(
+        let client = Client::with_transport(
             COMPUTER,
             Direct::new(COMPUTER, stopping, |_| Box::pin(async { panic!("a bug") })),
         );
@@ -105,10 +105,10 @@ mod tests {
                 pending().await
             })
         });
-        let client = Client::over(COMPUTER, direct);
+        let client = Client::with_transport(COMPUTER, direct);
         assert!(matches!(
             client.call_within(ShowStatus::new(), Duration::ZERO).await,
-            Err(ClientError::Silent(_))
+            Err(ClientError::TimedOut(_))
         ));
 
         stop.send_replace(true);

@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_api::{DownloadFile, ExportRecords, FILE_NAME_HEADER, Request, may_name_file, safe_name};
-use allod_formats::export::{Document, ExportFormat, ORIGINALS};
+use allod_formats::export::{ExportFormat, ExportWriter, ORIGINALS_FOLDER};
 use allod_protocol::{
     model::{path::RecordPath, refusal::Code},
     record::files::ORIGINAL,
@@ -18,18 +18,18 @@ use data_encoding::BASE64;
 use tokio::{runtime::Handle, sync::mpsc};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-use crate::{Client, ClientError, Download, broken, read};
+use crate::{Client, ClientError, Download, broken, parse_answer};
 
 /// The member with the records. It sorts before the originals, so an unpacked archive is imported
 /// in the same order.
-const RECORDS: &str = "allod.json";
-const PIECE_BYTES: usize = 64 * 1024;
+const RECORDS_MEMBER: &str = "allod.json";
+const CHUNK_BYTES: usize = 64 * 1024;
 /// The number of records that one request fetches.
 const RECORDS_PER_PAGE: usize = 500;
 
 /// What an archive holds.
 #[derive(Default)]
-pub struct Counts {
+pub struct ArchiveCounts {
     /// The number of records.
     pub records: u64,
     /// The number of original files.
@@ -37,19 +37,19 @@ pub struct Counts {
 }
 
 /// A chunk of an archive, or its end.
-pub enum Piece {
+pub enum ArchiveChunk {
     /// The next bytes of the archive.
     Bytes(Vec<u8>),
     /// The archive is complete.
-    End(Counts),
+    End(ArchiveCounts),
 }
 
 /// An archive that is being written. Dropping it stops the work.
-pub struct Archive(mpsc::Receiver<Result<Piece, ClientError>>);
+pub struct Archive(mpsc::Receiver<Result<ArchiveChunk, ClientError>>);
 
 /// A page of an export, with its records as the node wrote them.
 #[derive(serde::Deserialize)]
-struct Records {
+struct ExportPage {
     exported: String,
     items: Vec<serde_json::Value>,
     next: Option<String>,
@@ -62,24 +62,24 @@ impl Archive {
     /// The node refuses the export. That is reported here, before any byte is written.
     pub async fn begin(client: &Client, kind: Option<&str>) -> Result<Self, ClientError> {
         let request = ExportRecords::new().kind(kind).limit(RECORDS_PER_PAGE);
-        let first_page = fetch(client, &request).await?;
+        let first_page = fetch_page(client, &request).await?;
 
         let client = client.clone();
         let runtime = Handle::current();
         let (sender, receiver) = mpsc::channel(2);
         tokio::task::spawn_blocking(move || {
-            let out = BufWriter::with_capacity(PIECE_BYTES, Pieces(sender.clone()));
-            let outcome = write(&client, &runtime, request, first_page, out);
-            let _ = sender.blocking_send(outcome.map(Piece::End));
+            let out = BufWriter::with_capacity(CHUNK_BYTES, ChunkWriter(sender.clone()));
+            let outcome = write_archive(&client, &runtime, request, first_page, out);
+            let _ = sender.blocking_send(outcome.map(ArchiveChunk::End));
         });
         Ok(Self(receiver))
     }
 
-    /// Returns the next chunk. The archive is complete only after [`Piece::End`].
+    /// Returns the next chunk. The archive is complete only after [`ArchiveChunk::End`].
     ///
     /// # Errors
     /// A request to the node fails, or the writer stops before the end.
-    pub async fn next(&mut self) -> Result<Piece, ClientError> {
+    pub async fn next(&mut self) -> Result<ArchiveChunk, ClientError> {
         self.0
             .recv()
             .await
@@ -89,24 +89,24 @@ impl Archive {
 
 /// The fingerprint of the file that an exported record names.
 #[must_use]
-pub fn original_of(record: &serde_json::Value) -> Option<&str> {
+pub fn original_fingerprint(record: &serde_json::Value) -> Option<&str> {
     let fingerprint = record["fields"][ORIGINAL]["value"].as_str()?;
     let path: RecordPath = record["record"].as_str()?.parse().ok()?;
     may_name_file(&path.kind).then_some(fingerprint)
 }
 
-async fn fetch(client: &Client, request: &ExportRecords) -> Result<Records, ClientError> {
-    read(client.call(request.to_call().untyped()).await?)
+async fn fetch_page(client: &Client, request: &ExportRecords) -> Result<ExportPage, ClientError> {
+    parse_answer(client.call(request.to_call().untyped()).await?)
 }
 
 /// Writes the whole archive, starting with the records of `page`. It blocks on each request.
-fn write(
+fn write_archive(
     client: &Client,
     runtime: &Handle,
     mut request: ExportRecords,
-    mut page: Records,
+    mut page: ExportPage,
     out: impl Write,
-) -> Result<Counts, ClientError> {
+) -> Result<ArchiveCounts, ClientError> {
     // A stream can be read back only if it is compressed. The lowest level is enough, since most
     // originals are already.
     let options = SimpleFileOptions::default()
@@ -115,23 +115,24 @@ fn write(
     let options = options.last_modified_time(zip_time(&page.exported).unwrap_or_default());
     let mut zip = ZipWriter::new_stream(out);
 
-    zip.start_file(RECORDS, options.large_file(true))
+    zip.start_file(RECORDS_MEMBER, options.large_file(true))
         .map_err(broken)?;
-    let json = BufWriter::with_capacity(PIECE_BYTES, &mut zip);
-    let mut document = Document::begin(json, ExportFormat::Json, &page.exported).map_err(broken)?;
+    let json = BufWriter::with_capacity(CHUNK_BYTES, &mut zip);
+    let mut document =
+        ExportWriter::begin(json, ExportFormat::Json, &page.exported).map_err(broken)?;
     let mut fingerprints = BTreeSet::new();
     loop {
         for record in &page.items {
             document.add(record).map_err(broken)?;
-            fingerprints.extend(original_of(record).map(str::to_owned));
+            fingerprints.extend(original_fingerprint(record).map(str::to_owned));
         }
         let Some(next) = &page.next else { break };
         request = request.after(next);
-        page = runtime.block_on(fetch(client, &request))?;
+        page = runtime.block_on(fetch_page(client, &request))?;
     }
 
-    let mut counts = Counts {
-        records: document.end().map_err(broken)?.1,
+    let mut counts = ArchiveCounts {
+        records: document.finish().map_err(broken)?.1,
         originals: 0,
     };
     let mut taken_names = BTreeSet::new();
@@ -139,12 +140,12 @@ fn write(
         let download = runtime.block_on(client.download(DownloadFile::new(fingerprint)));
         let mut download = match download {
             // Its record came from an export without originals.
-            Err(ClientError::Answered(error)) if error.code == Code::NotFound => continue,
+            Err(ClientError::Rejected(error)) if error.code == Code::NotFound => continue,
             download => download?,
         };
 
-        let name = free_name(&downloaded_name(&download)?, &mut taken_names);
-        zip.start_file(format!("{ORIGINALS}/{name}"), options)
+        let name = claim_unique_name(&downloaded_name(&download)?, &mut taken_names);
+        zip.start_file(format!("{ORIGINALS_FOLDER}/{name}"), options)
             .map_err(broken)?;
         while let Some(chunk) = runtime.block_on(download.next())? {
             zip.write_all(&chunk).map_err(broken)?;
@@ -176,7 +177,7 @@ fn zip_time(text: &str) -> Option<zip::DateTime> {
 
 /// Adds `name` to `taken`, with a number if it is there already. Some file systems ignore case, so
 /// this does too.
-fn free_name(name: &str, taken: &mut BTreeSet<String>) -> String {
+fn claim_unique_name(name: &str, taken: &mut BTreeSet<String>) -> String {
     let (stem, extension) = name.rsplit_once('.').unwrap_or((name, ""));
     let mut candidate = name.to_owned();
     let mut number = 1_u64;
@@ -188,12 +189,12 @@ fn free_name(name: &str, taken: &mut BTreeSet<String>) -> String {
 }
 
 /// Sends what is written to the [`Archive`], and blocks while its reader lags behind.
-struct Pieces(mpsc::Sender<Result<Piece, ClientError>>);
+struct ChunkWriter(mpsc::Sender<Result<ArchiveChunk, ClientError>>);
 
-impl Write for Pieces {
+impl Write for ChunkWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0
-            .blocking_send(Ok(Piece::Bytes(bytes.to_vec())))
+            .blocking_send(Ok(ArchiveChunk::Bytes(bytes.to_vec())))
             .map_err(|_| io::ErrorKind::BrokenPipe)?;
         Ok(bytes.len())
     }

@@ -12,9 +12,9 @@ pub const START_WITHIN: Duration = Duration::from_secs(60);
 const LINK_MAX_BYTES: u64 = 1_024;
 
 /// Fetches the link to the setup page that another process serves for this home, if there is one.
-pub async fn link_to(home: &Path) -> Option<String> {
-    let stream = local_socket::connect_named(&socket(home)).await.ok()?;
-    if !is_own(&stream) {
+pub async fn fetch_link(home: &Path) -> Option<String> {
+    let stream = local_socket::connect_named(&socket_name(home)).await.ok()?;
+    if !is_same_user(&stream) {
         return None;
     }
 
@@ -29,13 +29,13 @@ pub async fn link_to(home: &Path) -> Option<String> {
 
 /// The name of an abstract socket, since there is no home yet to put one in. Every user can reach
 /// it, so both ends check who the other is.
-pub fn socket(home: &Path) -> String {
+pub fn socket_name(home: &Path) -> String {
     let home = std::path::absolute(home).unwrap_or_else(|_| home.to_owned());
     let digest = allod_crypto::sha256(&[home.as_os_str().as_encoded_bytes()]);
     format!("allod-{}", data_encoding::HEXLOWER.encode(&digest))
 }
 
 /// Whether the process at the other end runs as the same user as this one.
-pub fn is_own(stream: &local_socket::Stream) -> bool {
+pub fn is_same_user(stream: &local_socket::Stream) -> bool {
     local_socket::peer_user(stream) == Some(own_user())
 }

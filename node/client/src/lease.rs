@@ -16,12 +16,12 @@ use futures::StreamExt;
 ///
 /// # Errors
 /// Those of [`Lease::confirm`] if nothing was changed, and `node-outcome-unknown` otherwise.
-pub async fn under(
+pub async fn run_under_lease(
     lease: &Lease,
     method: &Method,
     handler: impl Future<Output = Response>,
 ) -> Result<Response, Failure> {
-    if !lease.is_of_shard() {
+    if !lease.is_on_shard() {
         return Ok(handler.await);
     }
 
@@ -29,19 +29,19 @@ pub async fn under(
     let response = if method.is_safe() {
         let response = tokio::select! {
             biased;
-            refusal = lease.lapsed() => return Err(refusal),
+            refusal = lease.wait_until_lapsed() => return Err(refusal),
             response = handler => response,
         };
         lease.confirm()?;
         response
     } else {
-        let _changing = lease.changing().await;
+        let _changing = lease.delay_release().await;
         let response = handler.await;
         let is_refused = response
             .extensions()
             .get::<Failure>()
-            .is_some_and(is_of_lease);
-        if !is_refused && !lease.held().await {
+            .is_some_and(is_lease_refusal);
+        if !is_refused && !lease.wait_until_held().await {
             return Err(NodeRefusal::OutcomeUnknown {
                 cause: "shard".to_owned(),
             }
@@ -52,23 +52,23 @@ pub async fn under(
 
     let is_stream = response.body().size_hint().exact().is_none();
     if is_stream {
-        return Ok(streamed(lease.clone(), response));
+        return Ok(guard_stream(lease.clone(), response));
     }
     Ok(response)
 }
 
 /// Whether this failure says that the node is without its lease.
-pub fn is_of_lease(failure: &Failure) -> bool {
-    allod_core::lease::REFUSALS.contains(&failure.id)
+pub fn is_lease_refusal(failure: &Failure) -> bool {
+    allod_core::lease::REFUSAL_IDS.contains(&failure.id)
 }
 
 /// Makes each part of a stream wait for the lease. The stream breaks if that has ended, so it never
 /// looks complete.
-fn streamed(lease: Lease, response: Response) -> Response {
+fn guard_stream(lease: Lease, response: Response) -> Response {
     let guarded = move |part| {
         let lease = lease.clone();
         async move {
-            if lease.held().await {
+            if lease.wait_until_held().await {
                 part
             } else {
                 Err(axum::Error::new("the lease has ended"))

@@ -13,8 +13,8 @@ use allod_api::{
     ImportedJson, ListRecords, Proceeding, ReadFields, Request, STORED_FILE_MAX_BYTES, StopCause,
     Text, UploadFile, safe_name,
 };
-use allod_formats::import::opening::{Inside, Opener};
-use allod_messages::letters::coverage::covered;
+use allod_formats::import::opening::{Opened, Opener};
+use allod_messages::letters::coverage::covered_questions;
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
 use allod_protocol::{
     model::{refusal::Code, value::Type},
@@ -31,7 +31,7 @@ use crate::{Body, Client, ClientError};
 /// How much of a file is searched for answers to the questions.
 const SEARCHED_BYTES: usize = 1024 * 1024;
 /// The most field names that are noted for one answer.
-const THINGS_MAX: usize = 100;
+const FIELD_NAMES_MAX: usize = 100;
 /// Limits of the child process that extracts a file's text. An invalid byte grows to three bytes of
 /// output.
 const LIMITS: Limits = Limits {
@@ -42,14 +42,14 @@ const LIMITS: Limits = Limits {
 };
 
 /// The sandboxed job that extracts the text of a file.
-pub static WORDS: Job = Job::new("words", LIMITS, send_words);
+pub static EXTRACT_TEXT: Job = Job::new("words", LIMITS, send_text);
 
 /// Records an answer with its files, and those of its reply. Each file is a name with its bytes.
 /// Returns the JSON of the request after this step.
 ///
 /// # Errors
 /// The node refuses the step, in which case nothing is imported, or a later request fails.
-pub async fn file(
+pub async fn file_answer(
     client: &Client,
     proceeding: &Proceeding,
     mut step: AddLetterStep,
@@ -61,14 +61,14 @@ pub async fn file(
     step.found.files = vec![AnswerFile::default(); files.len()];
     client.call(step.to_call().untyped()).await?;
 
-    if let Some(reply) = proceeding.reply(&step.reply) {
+    if let Some(reply) = proceeding.find_reply(&step.reply) {
         for (name, record) in reply.files.iter().zip(&reply.kept) {
-            let (_, bytes) = kept(client, record).await?;
+            let (_, bytes) = download_answer_file(client, record).await?;
             files.push((name.clone(), bytes.into()));
         }
     }
 
-    let mut filing = Filing {
+    let mut filing = AnswerFiler {
         client,
         proceeding,
         import: None,
@@ -90,14 +90,14 @@ pub async fn file(
         list.dedup();
     }
 
-    found.things.truncate(THINGS_MAX);
+    found.things.truncate(FIELD_NAMES_MAX);
     client
         .call(step.found(found).dry_run(false).to_call().untyped())
         .await
 }
 
 /// Collects what the files of one answer contain.
-struct Filing<'f> {
+struct AnswerFiler<'f> {
     client: &'f Client,
     proceeding: &'f Proceeding,
     /// The files of one answer are one import, and are undone together.
@@ -109,12 +109,12 @@ struct Filing<'f> {
     stopped: Option<Stopped>,
 }
 
-impl Filing<'_> {
+impl AnswerFiler<'_> {
     /// Stores and reads one file, and adds it to the files that were found.
     async fn add_file(&mut self, name: String, bytes: Bytes) -> Result<(), ClientError> {
-        let record = keep(self.client, &name, &bytes).await?;
+        let record = store_file(self.client, &name, &bytes).await?;
         let records_before = self.found.records;
-        self.open(&name, bytes).await?;
+        self.read_file_or_archive(&name, bytes).await?;
 
         // The sandbox and the API have the same words for the cause.
         let stopped = StopCause::deserialize(json!(self.stopped.take())).ok();
@@ -129,32 +129,32 @@ impl Filing<'_> {
     }
 
     /// Reads a file, or each file of an archive.
-    async fn open(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
+    async fn read_file_or_archive(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
         let own_name = name.to_owned();
         let file = Cursor::new(bytes.clone());
         let size_bytes = bytes.len() as u64;
         let open = move || Opener::default().open(&own_name, file, Some(size_bytes), 0);
-        let mut members = match self.wait(open).await {
-            Some(Inside::Archive(members)) => members,
-            Some(_) => return self.read(name, bytes).await,
+        let mut members = match self.run_sandboxed(open).await {
+            Some(Opened::Archive(members)) => members,
+            Some(_) => return self.read_file(name, bytes).await,
             None => return Ok(()),
         };
 
         // The iterator blocks, so it travels to the blocking thread and back for each member.
         while let Some((Some(member), rest)) = self
-            .wait(move || Ok((members.next().transpose()?, members)))
+            .run_sandboxed(move || Ok((members.next().transpose()?, members)))
             .await
         {
             members = rest;
             if let Ok(bytes) = member.content {
-                self.read(&member.name, bytes.into()).await?;
+                self.read_file(&member.name, bytes.into()).await?;
             }
         }
         Ok(())
     }
 
     /// Waits for work in a child process, and records why if it is stopped.
-    async fn wait<T: Send + 'static>(
+    async fn run_sandboxed<T: Send + 'static>(
         &mut self,
         work: impl FnOnce() -> Result<T, Stopped> + Send + 'static,
     ) -> Option<T> {
@@ -165,7 +165,7 @@ impl Filing<'_> {
     }
 
     /// Searches one file for answers to the questions of the request, and imports its records.
-    async fn read(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
+    async fn read_file(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
         // Its record would describe the file, and be taken for what the company holds about the
         // person.
         if allod_formats::import::paper::is_pdf(&bytes) {
@@ -189,13 +189,13 @@ impl Filing<'_> {
     async fn search_text(&mut self, bytes: &Bytes) {
         let start = bytes.slice(..bytes.len().min(SEARCHED_BYTES));
         let extract = move || {
-            WORDS
+            EXTRACT_TEXT
                 .run(&(), Cursor::new(&start), Some(start.len() as u64))?
-                .bytes(4 * SEARCHED_BYTES)
+                .require_frame(4 * SEARCHED_BYTES)
         };
-        let text = self.wait(extract).await.unwrap_or_default();
+        let text = self.run_sandboxed(extract).await.unwrap_or_default();
 
-        let questions = covered(self.proceeding, &String::from_utf8_lossy(&text));
+        let questions = covered_questions(self.proceeding, &String::from_utf8_lossy(&text));
         self.found.covers.extend(questions);
     }
 
@@ -212,20 +212,20 @@ impl Filing<'_> {
             .import(self.import.as_deref());
         let mut outcome = self
             .client
-            .upload(&request, Body::whole(bytes.clone()))
+            .upload(&request, Body::from_bytes(bytes.clone()))
             .await;
 
         // A table that only might be payments is stored as the company's own rows, which count in
         // no sum.
         let is_ambiguous = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
-        if matches!(&outcome, Err(ClientError::Answered(error)) if is_ambiguous(&error.id)) {
-            let request = request.kind(kind(company, name));
-            outcome = self.client.upload(request, Body::whole(bytes)).await;
+        if matches!(&outcome, Err(ClientError::Rejected(error)) if is_ambiguous(&error.id)) {
+            let request = request.kind(fallback_kind(company, name));
+            outcome = self.client.upload(request, Body::from_bytes(bytes)).await;
         }
 
         match outcome {
             // A letter or a picture is an answer too. The person learns that no record came of it.
-            Err(ClientError::Answered(error)) if error.code == Code::Invalid => {
+            Err(ClientError::Rejected(error)) if error.code == Code::Invalid => {
                 self.would_leave |= error.id == "node-import-would-leave";
                 if error.id == FILE_STOPPED {
                     let cause = error.facts.get("cause");
@@ -250,29 +250,31 @@ impl Filing<'_> {
 }
 
 /// Why reading a file was stopped, in the sandbox's own type.
-pub fn stopped(file: &AnswerFile) -> Option<Stopped> {
+pub fn stop_cause(file: &AnswerFile) -> Option<Stopped> {
     Stopped::deserialize(json!(file.stopped)).ok()
 }
 
 /// Runs in the child process: reads a file from the parent, and sends its text back.
-fn send_words(parent: &Parent) -> io::Result<()> {
-    parent.send(words(&parent.whole_file()?).as_bytes())
+fn send_text(parent: &Parent) -> io::Result<()> {
+    parent.send(extract_text(&parent.read_whole_file()?).as_bytes())
 }
 
 /// The text of a text file or of a mail. Allod does not read PDFs or pictures.
-fn words(start: &[u8]) -> String {
+fn extract_text(start: &[u8]) -> String {
     if start.starts_with(b"%PDF") || start.contains(&0) {
         return String::new();
     }
     match allod_formats::mime::parse(start) {
-        Some(mail) if mail.header("MIME-Version").is_some() => allod_formats::mime::text(&mail),
+        Some(mail) if mail.header("MIME-Version").is_some() => {
+            allod_formats::mime::readable_text(&mail)
+        }
         _ => String::from_utf8_lossy(start).into_owned(),
     }
 }
 
 /// A kind for a table that no reader knows. Each company's file gets its own, so that rows with the
 /// same id stay apart.
-fn kind(company: &str, file_name: &str) -> String {
+fn fallback_kind(company: &str, file_name: &str) -> String {
     let stem = Path::new(file_name).file_stem().unwrap_or_default();
     format!("from_{}_{}", slug(company), slug(&stem.to_string_lossy()))
 }
@@ -287,13 +289,15 @@ fn slug(text: &str) -> String {
 
 /// Stores a file as it came, and returns its record. One that is too large is not stored, and has
 /// an empty record.
-async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, ClientError> {
+async fn store_file(client: &Client, name: &str, bytes: &Bytes) -> Result<String, ClientError> {
     if bytes.len() > STORED_FILE_MAX_BYTES {
         return Ok(String::new());
     }
 
     let request = UploadFile::new(safe_name(name));
-    let stored = client.upload(request, Body::whole(bytes.clone())).await?;
+    let stored = client
+        .upload(request, Body::from_bytes(bytes.clone()))
+        .await?;
     Ok(stored.record)
 }
 
@@ -301,7 +305,7 @@ async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, Clie
 ///
 /// # Errors
 /// The node has no such file, or the download breaks off.
-pub async fn original(client: &Client, fingerprint: &str) -> Result<Vec<u8>, ClientError> {
+pub async fn download_original(client: &Client, fingerprint: &str) -> Result<Vec<u8>, ClientError> {
     let mut download = client.download(DownloadFile::new(fingerprint)).await?;
     let mut bytes = Vec::new();
     while let Some(chunk) = download.next().await? {
@@ -314,7 +318,10 @@ pub async fn original(client: &Client, fingerprint: &str) -> Result<Vec<u8>, Cli
 ///
 /// # Errors
 /// The node has no such record or file, or the download breaks off.
-pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), ClientError> {
+pub async fn download_answer_file(
+    client: &Client,
+    record: &str,
+) -> Result<(String, Vec<u8>), ClientError> {
     let fields = client.call(ReadFields::new([record])).await?;
     let text_of = |name: &str| {
         let field = fields
@@ -325,7 +332,7 @@ pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), Cl
     };
 
     let bytes = match text_of(files::ORIGINAL) {
-        Some(fingerprint) => original(client, fingerprint).await?,
+        Some(fingerprint) => download_original(client, fingerprint).await?,
         None => join_inline_parts(&fields.items),
     };
     Ok((safe_name(text_of("name").unwrap_or_default()), bytes))

@@ -91,13 +91,13 @@ const ANSWER_MAX_BYTES: usize = 512 * 1024 * 1024;
 const LINE_MAX_BYTES: usize = 1024 * 1024;
 
 /// A request whose answer is JSON.
-pub trait Typed: allod_api::Request<Answer: DeserializeOwned + 'static> {}
+pub trait JsonRequest: allod_api::Request<Answer: DeserializeOwned + 'static> {}
 
-impl<R: allod_api::Request<Answer: DeserializeOwned + 'static>> Typed for R {}
+impl<R: allod_api::Request<Answer: DeserializeOwned + 'static>> JsonRequest for R {}
 
 /// An answer on its way. It is boxed, so that the client's futures are not compiled into each
 /// caller's own.
-pub type Pending<'c, A> = BoxFuture<'c, Result<A, ClientError>>;
+pub type PendingAnswer<'c, A> = BoxFuture<'c, Result<A, ClientError>>;
 
 /// Why a request failed.
 #[derive(Debug)]
@@ -105,26 +105,26 @@ pub enum ClientError {
     /// No node is running.
     NotRunning,
     /// The socket exists, but connecting failed.
-    Refused(io::Error),
+    ConnectFailed(io::Error),
     /// No answer came within this time.
-    Silent(Duration),
+    TimedOut(Duration),
     /// The connection broke, or the response is invalid.
     Broken(String),
     /// The node refused the request with this error object.
-    Answered(Box<ErrorBody>),
+    Rejected(Box<ErrorBody>),
 }
 
 impl ClientError {
     /// Whether the node refused only because an assistant is connected.
     #[must_use]
-    pub fn wants_passphrase(&self) -> bool {
-        matches!(self, Self::Answered(error) if error.id == PASSPHRASE_NEEDED)
+    pub fn needs_passphrase(&self) -> bool {
+        matches!(self, Self::Rejected(error) if error.id == PASSPHRASE_NEEDED)
     }
 }
 
 impl From<Failure> for ClientError {
     fn from(failure: Failure) -> Self {
-        Self::Answered(Box::new(error_json(&failure).error))
+        Self::Rejected(Box::new(error_json(&failure).error))
     }
 }
 
@@ -140,7 +140,7 @@ pub enum Body {
 
 impl Body {
     /// A file that is in memory.
-    pub fn whole(bytes: impl Into<Bytes>) -> Self {
+    pub fn from_bytes(bytes: impl Into<Bytes>) -> Self {
         Self::Raw(
             Full::new(bytes.into())
                 .map_err(|never| match never {})
@@ -152,7 +152,7 @@ impl Body {
 /// Carries requests to a node.
 pub trait Transport: Send + Sync {
     /// Returns once the response's headers have arrived. Dropping the future cancels the request.
-    fn send(&self, request: Request) -> Pending<'_, Response>;
+    fn send(&self, request: Request) -> PendingAnswer<'_, Response>;
 }
 
 /// A client of one node's control API.
@@ -162,10 +162,10 @@ pub struct Client {
     transport: Arc<OnceLock<Box<dyn Transport>>>,
     /// The passphrase in Base64, which is sent with each request.
     passphrase: OnceLock<Zeroizing<String>>,
-    from_file: bool,
+    is_passphrase_from_file: bool,
     /// The language in which values are typed.
     lang: Lang,
-    scope: shards::Scope,
+    scope: shards::ShardScope,
     /// The id of the login for which it calls.
     login: Option<String>,
 }
@@ -173,11 +173,11 @@ pub struct Client {
 impl Client {
     /// A client that sends its requests through this transport.
     #[must_use]
-    pub fn over(
+    pub fn with_transport(
         environment: &'static dyn Environment,
         transport: impl Transport + 'static,
     ) -> Self {
-        let client = Self::inside(environment);
+        let client = Self::detached(environment);
         client.attach(transport);
         client
     }
@@ -185,14 +185,14 @@ impl Client {
     /// A client in the node's own process. Its requests fail as not running until
     /// [`Client::attach`] is called.
     #[must_use]
-    pub fn inside(environment: &'static dyn Environment) -> Self {
+    pub fn detached(environment: &'static dyn Environment) -> Self {
         Self {
             environment,
             transport: Arc::default(),
             passphrase: OnceLock::new(),
-            from_file: false,
+            is_passphrase_from_file: false,
             lang: Lang::English,
-            scope: shards::Scope::default(),
+            scope: shards::ShardScope::default(),
             login: None,
         }
     }
@@ -209,7 +209,7 @@ impl Client {
     }
 
     /// Sends this passphrase with each further request. Clones that were made before do not.
-    pub fn prove(&self, passphrase: &str) {
+    pub fn set_passphrase(&self, passphrase: &str) {
         self.passphrase
             .get_or_init(|| Zeroizing::new(data_encoding::BASE64.encode(passphrase.as_bytes())));
     }
@@ -217,22 +217,22 @@ impl Client {
     /// The same client, which tells the node whether the passphrase in its request was read from a
     /// file.
     #[must_use]
-    pub fn having_read_a_file(&self, from_file: bool) -> Self {
+    pub fn with_passphrase_from_file(&self, from_file: bool) -> Self {
         Self {
-            from_file,
+            is_passphrase_from_file: from_file,
             ..self.clone()
         }
     }
 
     /// The same client, which tells the node that typed values are in this language.
     #[must_use]
-    pub fn speaking(self, lang: Lang) -> Self {
+    pub fn with_lang(self, lang: Lang) -> Self {
         Self { lang, ..self }
     }
 
     /// The same client, whose requests are those of the employee with this login.
     #[must_use]
-    pub fn acting_for(self, login: Option<String>) -> Self {
+    pub fn with_login(self, login: Option<String>) -> Self {
         Self { login, ..self }
     }
 
@@ -240,52 +240,56 @@ impl Client {
     ///
     /// # Errors
     /// See [`ClientError`]. The timeout is [`ANSWER_DEADLINE`].
-    pub fn call<R: Typed>(&self, request: R) -> Pending<'_, R::Answer> {
+    pub fn call<R: JsonRequest>(&self, request: R) -> PendingAnswer<'_, R::Answer> {
         self.call_within(request, ANSWER_DEADLINE)
     }
 
     /// Like [`Client::call`], with another timeout.
-    pub fn call_within<R: Typed>(&self, request: R, deadline: Duration) -> Pending<'_, R::Answer> {
+    pub fn call_within<R: JsonRequest>(
+        &self,
+        request: R,
+        deadline: Duration,
+    ) -> PendingAnswer<'_, R::Answer> {
         let Call {
             method, url, body, ..
         } = request.to_call();
-        self.exchange(method, url, body.map_or(Body::None, Body::Json), deadline)
+        self.call_raw(method, url, body.map_or(Body::None, Body::Json), deadline)
     }
 
     /// Like [`Client::call`], for a request whose body is a file. The timeout is
     /// [`IMPORT_DEADLINE`].
-    pub fn upload<R: Typed>(&self, request: R, file: Body) -> Pending<'_, R::Answer> {
+    pub fn upload<R: JsonRequest>(&self, request: R, file: Body) -> PendingAnswer<'_, R::Answer> {
         let Call { method, url, .. } = request.to_call();
-        self.exchange(method, url, file, IMPORT_DEADLINE)
+        self.call_raw(method, url, file, IMPORT_DEADLINE)
     }
 
     /// Sends any request, such as one that is forwarded to another shard. An empty answer is
     /// `null`.
-    pub fn exchange<A: DeserializeOwned>(
+    pub fn call_raw<A: DeserializeOwned>(
         &self,
         method: &str,
         url: Url,
         body: Body,
         deadline: Duration,
-    ) -> Pending<'_, A> {
-        let answer = self.answer(Request::builder().method(method), url, body, deadline);
+    ) -> PendingAnswer<'_, A> {
+        let answer = self.fetch_body(Request::builder().method(method), url, body, deadline);
         Box::pin(async { serde_json::from_slice(&answer.await?).map_err(broken) })
     }
 
     /// Sends a request, and reads the whole body of its answer before the deadline.
-    fn answer(
+    fn fetch_body(
         &self,
         builder: Builder,
         url: Url,
         body: Body,
         deadline: Duration,
-    ) -> Pending<'_, Bytes> {
-        let answer = async move { json_text(self.send(builder, &url, body).await?).await };
+    ) -> PendingAnswer<'_, Bytes> {
+        let answer = async move { read_json_body(self.send(builder, &url, body).await?).await };
         Box::pin(async move {
             self.environment
                 .timeout(deadline, answer)
                 .await
-                .ok_or(ClientError::Silent(deadline))?
+                .ok_or(ClientError::TimedOut(deadline))?
         })
     }
 
@@ -295,25 +299,25 @@ impl Client {
     /// # Errors
     /// The node does not open the stream within five seconds, or refuses to.
     pub async fn watch(&self, last_id: Option<&str>) -> Result<Events, ClientError> {
-        self.events(&Watch::new().coarse(true).to_call().url, last_id)
+        self.open_events(&Watch::new().coarse(true).to_call().url, last_id)
             .await
     }
 
     /// Like [`Client::watch`], from now on and with an event for each field of any import.
     pub async fn watch_all(&self) -> Result<Events, ClientError> {
-        self.events(&Watch::new().to_call().url, None).await
+        self.open_events(&Watch::new().to_call().url, None).await
     }
 
-    async fn events(&self, url: &Url, last_id: Option<&str>) -> Result<Events, ClientError> {
+    async fn open_events(&self, url: &Url, last_id: Option<&str>) -> Result<Events, ClientError> {
         let mut builder = Request::builder().header(ACCEPT, "text/event-stream");
         if let Some(id) = last_id {
             builder = builder.header("last-event-id", id);
         }
 
-        let body = self.stream(builder, url, CONNECT_DEADLINE).await?;
+        let body = self.open_stream(builder, url, CONNECT_DEADLINE).await?;
         Ok(Events {
             body,
-            lines: Lines::default(),
+            parser: EventParser::default(),
             ready: VecDeque::new(),
         })
     }
@@ -326,7 +330,7 @@ impl Client {
         &self,
         request: impl allod_api::Request<Answer = Raw>,
     ) -> Result<Download, ClientError> {
-        self.stream(
+        self.open_stream(
             Request::builder(),
             &request.to_call().url,
             DOWNLOAD_DEADLINE,
@@ -335,7 +339,7 @@ impl Client {
     }
 
     /// Sends a request, and waits for its headers until the deadline.
-    async fn stream(
+    async fn open_stream(
         &self,
         builder: Builder,
         url: &Url,
@@ -346,7 +350,7 @@ impl Client {
             .timeout(deadline, self.send(builder, url, Body::None))
             .await;
         Ok(Download {
-            response: opened.ok_or(ClientError::Silent(deadline))??,
+            response: opened.ok_or(ClientError::TimedOut(deadline))??,
             environment: self.environment,
         })
     }
@@ -355,7 +359,7 @@ impl Client {
     async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response, ClientError> {
         let mut builder = self
             .scope
-            .name_in(builder)
+            .add_header(builder)
             .uri(url.as_str())
             .header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
@@ -364,7 +368,7 @@ impl Client {
         if let Some(login) = &self.login {
             builder = builder.header(LOGIN_HEADER, login);
         }
-        if self.from_file {
+        if self.is_passphrase_from_file {
             builder = builder.header(PASSPHRASE_FILE_HEADER, "true");
         }
 
@@ -383,13 +387,13 @@ impl Client {
         let response = transport.send(builder.body(body).map_err(broken)?).await?;
         let status = response.status();
         if status.is_success() {
-            self.scope.note(response.headers());
+            self.scope.record_missing(response.headers());
             return Ok(response);
         }
 
-        let refusal = serde_json::from_slice::<ErrorJson>(&json_text(response).await?);
+        let refusal = serde_json::from_slice::<ErrorJson>(&read_json_body(response).await?);
         match refusal {
-            Ok(refusal) => Err(ClientError::Answered(Box::new(refusal.error))),
+            Ok(refusal) => Err(ClientError::Rejected(Box::new(refusal.error))),
             Err(_) => Err(broken(status)),
         }
     }
@@ -399,7 +403,7 @@ impl Client {
 ///
 /// # Errors
 /// [`ClientError::Broken`] if the answer does not fit that type.
-pub fn read<T: DeserializeOwned>(answer: Value) -> Result<T, ClientError> {
+pub fn parse_answer<T: DeserializeOwned>(answer: Value) -> Result<T, ClientError> {
     // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
     serde_json::from_slice(answer.to_string().as_bytes()).map_err(broken)
 }
@@ -409,7 +413,7 @@ fn broken(why: impl ToString) -> ClientError {
 }
 
 /// The body of a response, with `null` for an empty one.
-async fn json_text(response: Response) -> Result<Bytes, ClientError> {
+async fn read_json_body(response: Response) -> Result<Bytes, ClientError> {
     let bytes = Limited::new(response.into_body(), ANSWER_MAX_BYTES)
         .collect()
         .await
@@ -450,7 +454,7 @@ impl Download {
                 .environment
                 .timeout(STREAM_SILENCE, self.response.frame())
                 .await;
-            let Some(frame) = frame.ok_or(ClientError::Silent(STREAM_SILENCE))? else {
+            let Some(frame) = frame.ok_or(ClientError::TimedOut(STREAM_SILENCE))? else {
                 return Ok(None);
             };
             if let Ok(chunk) = frame.map_err(broken)?.into_data() {
@@ -472,13 +476,13 @@ pub struct Event {
 /// A stream of events.
 pub struct Events {
     body: Download,
-    lines: Lines,
+    parser: EventParser,
     ready: VecDeque<Event>,
 }
 
 impl Events {
     /// Drops the buffered events, for a caller that reloads everything anyway.
-    pub fn forget_ready(&mut self) {
+    pub fn clear_buffered(&mut self) {
         self.ready.clear();
     }
 
@@ -489,7 +493,7 @@ impl Events {
     pub async fn next(&mut self) -> Result<Option<Event>, ClientError> {
         while self.ready.is_empty() {
             match self.body.next().await {
-                Ok(Some(bytes)) => self.lines.take(&bytes, &mut self.ready)?,
+                Ok(Some(bytes)) => self.parser.feed(&bytes, &mut self.ready)?,
                 Ok(None) | Err(ClientError::Broken(_)) => break,
                 Err(error) => return Err(error),
             }
@@ -501,15 +505,15 @@ impl Events {
 /// An incremental parser of server-sent events. Each line is a field, and an empty line ends an
 /// event.
 #[derive(Default)]
-struct Lines {
+struct EventParser {
     line: Vec<u8>,
     id: Option<String>,
     data: Option<String>,
 }
 
-impl Lines {
+impl EventParser {
     /// Parses the next bytes of the stream, and adds the events that they complete to `ready`.
-    fn take(&mut self, bytes: &[u8], ready: &mut VecDeque<Event>) -> Result<(), ClientError> {
+    fn feed(&mut self, bytes: &[u8], ready: &mut VecDeque<Event>) -> Result<(), ClientError> {
         for &byte in bytes {
             if byte == b'\n' {
                 let line = std::mem::take(&mut self.line);
@@ -559,9 +563,12 @@ mod tests {
 
     #[test]
     fn an_answer_that_does_not_fit_its_type_is_an_error() {
-        assert!(read::<ToldJson>(serde_json::json!({ "peer": "acme", "state": "queued" })).is_ok());
+        assert!(
+            parse_answer::<ToldJson>(serde_json::json!({ "peer": "acme", "state": "queued" }))
+                .is_ok()
+        );
         assert!(matches!(
-            read::<ToldJson>(serde_json::json!({ "peer": "acme" })),
+            parse_answer::<ToldJson>(serde_json::json!({ "peer": "acme" })),
             Err(ClientError::Broken(_))
         ));
     }
@@ -569,9 +576,9 @@ mod tests {
     #[test]
     fn what_a_name_holds_never_changes_the_path_or_the_query() {
         let url = Url::new("/v1/peers")
-            .part("a/b c?é")
-            .word("forget")
-            .with("from", "x&y=z#");
+            .segment("a/b c?é")
+            .literal_segment("forget")
+            .with_param("from", "x&y=z#");
         assert_eq!(
             url.as_str(),
             "/v1/peers/a%2Fb%20c%3F%C3%A9/forget?from=x%26y%3Dz%23"
@@ -582,10 +589,10 @@ mod tests {
     fn events_come_out_whole_however_the_bytes_are_cut() {
         let stream = b": hello\n\nid: 7\nevent: granted\ndata: {\"a\":1}\n\nid: 8\ndata: one\r\ndata:two\r\n\r\n";
         for cut in 1..stream.len() {
-            let mut lines = Lines::default();
+            let mut lines = EventParser::default();
             let mut ready = VecDeque::new();
             for piece in stream.chunks(cut) {
-                lines.take(piece, &mut ready).unwrap();
+                lines.feed(piece, &mut ready).unwrap();
             }
             assert_eq!(
                 ready,
@@ -606,10 +613,10 @@ mod tests {
 
     #[test]
     fn an_event_without_end_is_refused_before_it_fills_the_memory() {
-        let mut lines = Lines::default();
+        let mut lines = EventParser::default();
         let mut ready = VecDeque::new();
         let result =
-            (0..=LINE_MAX_BYTES / 1024).try_for_each(|_| lines.take(&[b'x'; 1024], &mut ready));
+            (0..=LINE_MAX_BYTES / 1024).try_for_each(|_| lines.feed(&[b'x'; 1024], &mut ready));
         assert!(matches!(result, Err(ClientError::Broken(_))));
     }
 }

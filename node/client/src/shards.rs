@@ -11,15 +11,15 @@ use axum::http::{HeaderMap, request::Builder};
 use crate::Client;
 
 /// The header of a request that one shard answers alone, with its number.
-pub const SHARD: &str = "allod-shard";
+pub const SHARD_HEADER: &str = "allod-shard";
 /// The header of an answer that leaves shards out, with their numbers.
-pub const MISSING: &str = "allod-missing";
+pub const MISSING_HEADER: &str = "allod-missing";
 
 /// The shards that answers have left out. Clones share them.
 #[derive(Clone, Default)]
-pub struct Missing(Arc<Mutex<BTreeSet<u8>>>);
+pub struct MissingShards(Arc<Mutex<BTreeSet<u8>>>);
 
-impl Missing {
+impl MissingShards {
     /// Records that an answer has left this shard out.
     pub fn add(&self, shard: u8) {
         locked(&self.0).insert(shard);
@@ -40,31 +40,31 @@ impl Missing {
 
 /// Formats the numbers of shards for a header or a sentence: `1, 3`.
 #[must_use]
-pub fn listed(shards: &[u8]) -> String {
+pub fn format_shards(shards: &[u8]) -> String {
     let numbers: Vec<String> = shards.iter().map(u8::to_string).collect();
     numbers.join(", ")
 }
 
 /// The shard that a client is pinned to, if any, and those that its answers have left out.
 #[derive(Clone, Default)]
-pub struct Scope {
+pub struct ShardScope {
     shard: OnceLock<u8>,
-    missing: Missing,
+    missing: MissingShards,
 }
 
-impl Scope {
+impl ShardScope {
     /// Adds the header that names the pinned shard, if there is one.
-    pub fn name_in(&self, request: Builder) -> Builder {
+    pub fn add_header(&self, request: Builder) -> Builder {
         match self.shard.get() {
-            Some(shard) => request.header(SHARD, u16::from(*shard)),
+            Some(shard) => request.header(SHARD_HEADER, u16::from(*shard)),
             None => request,
         }
     }
 
     /// Records the shards that the headers of an answer list as missing.
-    pub fn note(&self, headers: &HeaderMap) {
+    pub fn record_missing(&self, headers: &HeaderMap) {
         let header = headers
-            .get(MISSING)
+            .get(MISSING_HEADER)
             .and_then(|value| value.to_str().ok())
             .unwrap_or_default();
         for number in header.split(", ") {
@@ -78,21 +78,21 @@ impl Scope {
 impl Client {
     /// The same client, for the whole company, and with no shard missing yet.
     #[must_use]
-    pub fn afresh(&self) -> Self {
+    pub fn with_fresh_scope(&self) -> Self {
         Self {
-            scope: Scope::default(),
+            scope: ShardScope::default(),
             ..self.clone()
         }
     }
 
     /// Has this shard alone answer each further request. Clones that were made before do not.
-    pub fn keep_to(&self, shard: u8) {
+    pub fn pin_to_shard(&self, shard: u8) {
         self.scope.shard.get_or_init(|| shard);
     }
 
     /// The shards that the answers so far have left out.
     #[must_use]
-    pub const fn missing(&self) -> &Missing {
+    pub const fn missing(&self) -> &MissingShards {
         &self.scope.missing
     }
 }

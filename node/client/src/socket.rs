@@ -16,7 +16,7 @@ use hyper::client::conn::http1;
 use hyper_util::rt::TokioIo;
 use tokio::time::{sleep, timeout};
 
-use crate::{CONNECT_DEADLINE, Client, ClientError, Pending, Transport, broken};
+use crate::{CONNECT_DEADLINE, Client, ClientError, PendingAnswer, Transport, broken};
 
 /// The pause before another attempt when the socket's backlog is full.
 const BACKLOG_PAUSE: Duration = Duration::from_millis(20);
@@ -25,22 +25,22 @@ impl Client {
     /// The client of the node in that home.
     #[must_use]
     pub fn new(home: &Path) -> Self {
-        Self::at(home.join(SOCKET))
+        Self::for_socket(home.join(SOCKET))
     }
 
     /// The client of this socket.
     #[must_use]
-    pub fn at(socket: PathBuf) -> Self {
-        Self::over(COMPUTER, Socket(socket))
+    pub fn for_socket(socket: PathBuf) -> Self {
+        Self::with_transport(COMPUTER, SocketTransport(socket))
     }
 }
 
-struct Socket(PathBuf);
+struct SocketTransport(PathBuf);
 
-impl Transport for Socket {
-    fn send(&self, request: Request) -> Pending<'_, Response> {
+impl Transport for SocketTransport {
+    fn send(&self, request: Request) -> PendingAnswer<'_, Response> {
         Box::pin(async {
-            let stream = TokioIo::new(open(&self.0).await?);
+            let stream = TokioIo::new(connect_in_time(&self.0).await?);
             let (mut sender, connection) = http1::handshake(stream).await.map_err(broken)?;
             tokio::spawn(connection);
 
@@ -51,21 +51,21 @@ impl Transport for Socket {
 }
 
 /// Connects before the deadline, and tells a node that does not run from other errors.
-async fn open(socket: &Path) -> Result<local_socket::Stream, ClientError> {
-    timeout(CONNECT_DEADLINE, connect(socket))
+async fn connect_in_time(socket: &Path) -> Result<local_socket::Stream, ClientError> {
+    timeout(CONNECT_DEADLINE, connect_with_retry(socket))
         .await
-        .map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?
+        .map_err(|_| ClientError::TimedOut(CONNECT_DEADLINE))?
         .map_err(|error| match error.kind() {
             io::ErrorKind::NotFound
             | io::ErrorKind::ConnectionRefused
             | io::ErrorKind::NotADirectory => ClientError::NotRunning,
-            _ => ClientError::Refused(error),
+            _ => ClientError::ConnectFailed(error),
         })
 }
 
 /// Connects, and retries while the backlog is full, since that error does not mean that no node
 /// runs.
-async fn connect(socket: &Path) -> io::Result<local_socket::Stream> {
+async fn connect_with_retry(socket: &Path) -> io::Result<local_socket::Stream> {
     loop {
         match local_socket::connect(socket).await {
             Err(error) if error.kind() == io::ErrorKind::WouldBlock => sleep(BACKLOG_PAUSE).await,

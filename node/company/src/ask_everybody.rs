@@ -2,23 +2,23 @@
 
 use allod_api::{AskEverybody, PlannedAskJson, RoundJson, RoundState, ShowAskRound};
 use allod_app::{
-    pairing::routes::read_planned_ask,
+    pairing::routes::parse_planned_ask,
     server::{Api, Reply, Routes},
-    shards::Others,
+    shards::OtherShards,
 };
 use allod_protocol::{
     model::refusal::Refusal,
-    sharing::ask_everybody::{Begin, Count, Last, Recipients},
-    step::command::Asking,
+    sharing::ask_everybody::{BeginRound, CountPage, LastRound, Tally},
+    step::command::PairingAsk,
 };
 
 pub fn routes() -> Routes {
     routes!("asks", [ask_everybody, asked_everybody])
 }
 
-async fn ask_everybody(api: Api, others: Others, request: AskEverybody) -> Reply<RoundJson> {
+async fn ask_everybody(api: Api, others: OtherShards, request: AskEverybody) -> Reply<RoundJson> {
     let last = others
-        .get(|_| (!request.dry_run).then(ShowAskRound::new))
+        .call_each(|_| (!request.dry_run).then(ShowAskRound::new))
         .await;
     if let Some((_, running)) = last
         .iter()
@@ -31,9 +31,9 @@ async fn ask_everybody(api: Api, others: Others, request: AskEverybody) -> Reply
     }
 
     // This shard goes first, so that no other begins what it refuses.
-    let mut rounds = vec![(others.own(), own_round(&api, request).await?)];
-    rounds.extend(others.repeat().await);
-    Ok(RoundJson::of_all(rounds))
+    let mut rounds = vec![(others.own_shard(), own_round(&api, request).await?)];
+    rounds.extend(others.forward_request().await);
+    Ok(RoundJson::merge_shards(rounds))
 }
 
 async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
@@ -60,26 +60,26 @@ async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
         terms,
         lasts_s: None,
     };
-    let question = *read_planned_ask(planned)?;
+    let question = *parse_planned_ask(planned)?;
     if !dry_run {
-        return Ok(api.output(Begin(question)).await?.into());
+        return Ok(api.output(BeginRound(question)).await?.into());
     }
 
-    let mut page = Count {
+    let mut page = CountPage {
         question,
-        tally: Recipients::default(),
+        tally: Tally::default(),
         after: None,
     };
     loop {
         (page.tally, page.after) = api.output(page.clone()).await?;
         if page.after.is_none() {
-            let Asking {
+            let PairingAsk {
                 required,
                 optional,
                 purpose,
                 ..
             } = page.question;
-            return Ok(RoundJson::of(
+            return Ok(RoundJson::new(
                 RoundState::Counted,
                 [required, optional],
                 &purpose,
@@ -89,15 +89,17 @@ async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
     }
 }
 
-async fn asked_everybody(api: Api, others: Others, _: ShowAskRound) -> Reply<RoundJson> {
+async fn asked_everybody(api: Api, others: OtherShards, _: ShowAskRound) -> Reply<RoundJson> {
     let none = || RoundJson {
         state: RoundState::None.into(),
         ..RoundJson::default()
     };
     let mut rounds = vec![(
-        others.own(),
-        api.output(Last).await?.map_or_else(none, RoundJson::from),
+        others.own_shard(),
+        api.output(LastRound)
+            .await?
+            .map_or_else(none, RoundJson::from),
     )];
-    rounds.extend(others.repeat().await);
-    Ok(RoundJson::of_all(rounds))
+    rounds.extend(others.forward_request().await);
+    Ok(RoundJson::merge_shards(rounds))
 }

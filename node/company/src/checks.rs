@@ -11,15 +11,15 @@ use std::{
 
 use allod_api::{CheckJson, Items, ListChecks, ListLostBoxes, LostBoxJson, Time};
 use allod_app::{
-    markets::ours,
+    markets::own_markets,
     server::{Api, Reply, Routes},
-    shards::Others,
+    shards::OtherShards,
 };
 use allod_core::{computer::tls::Certificate, doctor::Check};
 use allod_daemon::daily_backups;
 use allod_messages::doctor::report;
 use allod_protocol::{
-    sharing::lost_boxes::{LostBoxView, LostBoxes, RemovedMarkets},
+    sharing::lost_boxes::{ListLostBoxes as ListLostBoxesTask, LostBoxView, RemovedMarkets},
     step::command,
 };
 
@@ -60,18 +60,19 @@ pub fn routes() -> Routes {
 pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
     let mut checks = Vec::new();
 
-    let markets = ours::clients(api).await?;
+    let markets = own_markets::clients(api).await?;
     for (market, client) in &markets {
         if client.answered_within(LAST_CALL_COUNTS_FOR) == Some(false) {
             checks.push(
-                Check::bad("markets", "doctor-market-silent").text("market", market.url.as_str()),
+                Check::problem("markets", "doctor-market-silent")
+                    .with_text("market", market.url.as_str()),
             );
         }
     }
 
     give_up_silent_markets(api).await?;
     checks.extend(lost_boxes(
-        &api.output(LostBoxes {
+        &api.output(ListLostBoxesTask {
             after: None,
             limit: NAMED_MAX + 1,
         })
@@ -90,7 +91,8 @@ pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
             .any(|customer| customer.markets == [only.url.clone()])
         {
             checks.push(
-                Check::bad("redundancy", "doctor-market-single").text("market", only.url.as_str()),
+                Check::problem("redundancy", "doctor-market-single")
+                    .with_text("market", only.url.as_str()),
             );
         }
     }
@@ -99,15 +101,15 @@ pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
         .output(command::Codes {})
         .await?
         .iter()
-        .filter(|code| code.is_dead_for_phones())
+        .filter(|code| code.is_unusable_for_phones())
         .count();
     if dead > 0 {
-        checks.push(Check::bad("codes", "doctor-codes-dead").number("count", dead as u64));
+        checks.push(Check::problem("codes", "doctor-codes-dead").with_number("count", dead as u64));
     }
 
-    checks.extend(daily_backups::routes::examine(api).await);
+    checks.extend(daily_backups::routes::check_backups(api).await);
     checks.extend(
-        api.kept::<GatewayCertificate>()
+        api.state::<GatewayCertificate>()
             .0
             .get()
             .and_then(|in_use| certificate(in_use)),
@@ -120,7 +122,7 @@ pub async fn examine(api: &Api) -> Reply<Vec<Check>> {
 async fn give_up_silent_markets(api: &Api) -> Reply<()> {
     for market in api.output(RemovedMarkets).await? {
         if api.markets().is_silent(&market, LAST_CALL_COUNTS_FOR) {
-            ours::give_up(api, &market).await?;
+            own_markets::give_up(api, &market).await?;
         }
     }
     Ok(())
@@ -133,25 +135,26 @@ fn lost_boxes(lost: &[LostBoxView]) -> Option<Check> {
         names.push("…");
     }
 
-    let check = Check::bad("boxes", "doctor-boxes-lost").text("market", first.lost.market.as_str());
-    Some(check.text("peers", names.join(", ")))
+    let check = Check::problem("boxes", "doctor-boxes-lost")
+        .with_text("market", first.lost.market.as_str());
+    Some(check.with_text("peers", names.join(", ")))
 }
 
 fn certificate(in_use: &Certificate) -> Option<Check> {
     const NAME: &str = "certificate";
     if in_use.is_renewal_refused() {
-        Some(Check::bad(NAME, "doctor-certificate-refused"))
+        Some(Check::problem(NAME, "doctor-certificate-refused"))
     } else if in_use.expires_within(Duration::from_secs(86_400) * CERTIFICATE_WARNING_DAYS) {
         Some(
-            Check::bad(NAME, "doctor-certificate-ending")
-                .number("days", CERTIFICATE_WARNING_DAYS.into()),
+            Check::problem(NAME, "doctor-certificate-ending")
+                .with_number("days", CERTIFICATE_WARNING_DAYS.into()),
         )
     } else {
         None
     }
 }
 
-async fn list_checks(api: Api, others: Others, _: ListChecks) -> Reply<Items<CheckJson>> {
+async fn list_checks(api: Api, others: OtherShards, _: ListChecks) -> Reply<Items<CheckJson>> {
     let own = if api.is_company() {
         examine(&api).await?
     } else {
@@ -160,7 +163,7 @@ async fn list_checks(api: Api, others: Others, _: ListChecks) -> Reply<Items<Che
     let mut all = report(own).checks;
 
     for theirs in others
-        .repeat::<Items<CheckJson>>()
+        .forward_request::<Items<CheckJson>>()
         .await
         .into_iter()
         .flat_map(|(_, listed)| listed.items)
@@ -173,17 +176,21 @@ async fn list_checks(api: Api, others: Others, _: ListChecks) -> Reply<Items<Che
             all.push(theirs);
         }
     }
-    Ok(Items::all(all))
+    Ok(Items::single_page(all))
 }
 
-async fn list_lost_boxes(api: Api, others: Others, _: ListLostBoxes) -> Reply<Items<LostBoxJson>> {
+async fn list_lost_boxes(
+    api: Api,
+    others: OtherShards,
+    _: ListLostBoxes,
+) -> Reply<Items<LostBoxJson>> {
     give_up_silent_markets(&api).await?;
 
     let mut all = Vec::new();
     let mut after = None;
     loop {
         let page = api
-            .output(LostBoxes {
+            .output(ListLostBoxesTask {
                 after,
                 limit: LOST_PER_STEP,
             })
@@ -206,12 +213,12 @@ async fn list_lost_boxes(api: Api, others: Others, _: ListLostBoxes) -> Reply<It
 
     all.extend(
         others
-            .repeat::<Items<LostBoxJson>>()
+            .forward_request::<Items<LostBoxJson>>()
             .await
             .into_iter()
             .flat_map(|(_, listed)| listed.items),
     );
-    Ok(Items::all(all))
+    Ok(Items::single_page(all))
 }
 
 #[cfg(test)]

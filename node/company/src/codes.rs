@@ -8,23 +8,23 @@ use allod_api::{
     WithdrawnCodeJson, to_texts,
 };
 use allod_app::{
-    markets::ours,
+    markets::own_markets,
     pairing::{
-        links::{link, read_app},
-        routes::read_planned_ask,
+        links::{app_link, parse_app_url},
+        routes::parse_planned_ask,
     },
     server::{Api, Reply, Routes},
 };
-use allod_daemon::{HasNode, ways};
-use allod_home::config::announced;
-use allod_network::{any_public, only_here};
+use allod_daemon::{HasNode, shard_addresses};
+use allod_home::config::normalize_announced;
+use allod_network::{any_public, is_unreachable_from_outside};
 use allod_protocol::{
     model::{
-        address::{any_is_open_to_all, by_place},
+        address::{any_is_open_to_all, group_by_host_and_port},
         limits::BOXES_A_DAY,
     },
     peer::pairing::{code, counter::BoxesADay},
-    step::command::{self, CodeAt, CodeView},
+    step::command::{self, CodeAddresses, CodeView},
 };
 use allod_store::postgres::Member;
 use futures::future::join_all;
@@ -67,7 +67,7 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
         }
         [] => CodeReach::Nowhere,
         ours if any_public(ours) => CodeReach::Internet,
-        ours if only_here(ours) => CodeReach::Computer,
+        ours if is_unreachable_from_outside(ours) => CodeReach::Computer,
         _ => CodeReach::Network,
     };
 
@@ -78,7 +78,11 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
         [] => None,
         _ if named.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
         [_] if members.len() > 1 => Some(CodeRisk::OneShard),
-        [only] if by_place(&only.row.notice.addresses).iter().any(is_lacking) => {
+        [only]
+            if group_by_host_and_port(&only.row.notice.addresses)
+                .iter()
+                .any(is_lacking) =>
+        {
             Some(CodeRisk::OneComputer)
         }
         _ => None,
@@ -87,11 +91,11 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
     CodeJson {
         id: code.id.long(),
         front: code.is_front,
-        dead_for_phones: code.is_dead_for_phones(),
+        dead_for_phones: code.is_unusable_for_phones(),
         replaces: None,
         shards: named.iter().map(|member| member.row.shard).collect(),
         risk: risk.map(Into::into),
-        link: link(code.app.as_deref(), &code.text),
+        link: app_link(code.app.as_deref(), &code.text),
         code: code.text,
         made: Time(code.made),
         addresses: code.addresses,
@@ -102,8 +106,8 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
 }
 
 pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
-    let ask = request.ask.map(read_planned_ask).transpose()?;
-    let app = request.app.as_deref().map(read_app).transpose()?;
+    let ask = request.ask.map(parse_planned_ask).transpose()?;
+    let app = request.app.as_deref().map(parse_app_url).transpose()?;
     let members = api.node().shards_with_addresses()?;
     let at = code_at(&request.front, members.clone())?;
     Ok(described(
@@ -112,13 +116,13 @@ pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
     ))
 }
 
-fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAt> {
+fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAddresses> {
     // A code holds few addresses, and a scanner of an earlier release takes the first that answers.
     members.sort_by_key(|member| (!member.is_up, member.row.notice.customers));
     Ok(match (front, members.len()) {
-        ([], 0 | 1) => CodeAt::Here,
-        ([], _) => CodeAt::Shards(ways::across(&members)),
-        _ => CodeAt::Front(announced(front)?),
+        ([], 0 | 1) => CodeAddresses::Here,
+        ([], _) => CodeAddresses::Shards(shard_addresses::interleave_addresses(&members)),
+        _ => CodeAddresses::Front(normalize_announced(front)?),
     })
 }
 
@@ -155,7 +159,7 @@ pub async fn remove_code(
 /// Lets the counter take as many customers as all of the company's markets have boxes for, until
 /// the node stops.
 pub async fn follow_limits(api: Api) {
-    let mut changes = ours::changes(&api);
+    let mut changes = own_markets::changes(&api);
     let following = async {
         while api.is_company() {
             changes.mark_unchanged();
@@ -170,11 +174,11 @@ pub async fn follow_limits(api: Api) {
 
 /// A market that does not answer counts as an ordinary one.
 async fn read_limits(api: &Api) -> Reply<()> {
-    let asked = ours::clients(api)
+    let asked = own_markets::clients(api)
         .await?
         .into_iter()
         .map(|(_, client)| async move {
-            let about = client.about_within(ours::WAIT_MAX).await.ok();
+            let about = client.fetch_info_within(own_markets::WAIT_MAX).await.ok();
             about
                 .and_then(|about| about.limits.get("boxes_a_day").copied())
                 .unwrap_or(BOXES_A_DAY)

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_api::GatewayReadFeed;
-use allod_app::server::{bad_parameter, page};
+use allod_app::server::{bad_parameter, parse_page};
 use allod_core::failure::Failure;
 use allod_protocol::sharing::feed::{PAGE_MAX, positions::Positions};
 
@@ -23,7 +23,7 @@ impl FeedQuery {
         let limit = if request.limit.is_none() {
             PAGE_MAX
         } else {
-            page(request.limit, None)?.limit
+            parse_page(request.limit, None)?.limit
         };
         Ok(Self {
             after,

@@ -33,7 +33,7 @@ pub fn rewritten(mut response: Response, uri: &Uri) -> Response {
 
     let mut rewritten = about(
         failure,
-        uri.path().split('/').find_map(RelationshipId::whole),
+        uri.path().split('/').find_map(RelationshipId::parse),
     );
     for name in [header::CONNECTION, header::ALLOW] {
         rewritten.headers_mut().extend(
@@ -58,7 +58,7 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         failure.code == Code::Unreachable && failure.id.starts_with("node-company-");
     let is_away = is_idle
         || lacks_shared_rows
-        || lease::is_of_lease(&failure)
+        || lease::is_lease_refusal(&failure)
         || failure.id == "node-gateway-shard-away";
 
     if is_idle {

@@ -1,16 +1,16 @@
 //! The routes with which a company writes an invoice or another record about a customer, and gives
 //! it for good.
 
-use allod_api::{CHECK_KIND, GiveToPeer, GivenJson, INVOICE_KIND, SendInvoice, told};
+use allod_api::{CHECK_KIND, GiveToPeer, GivenJson, INVOICE_KIND, SendInvoice, deliveries_json};
 use allod_app::{
-    records::routes::{language_of, written},
+    records::routes::{input_from_text, language_of},
     server::{
         Api, Reply, Routes, bad_parameter,
-        input::{field_path, read_purpose, record_path},
+        input::{parse_field_path, parse_purpose, parse_record_path},
     },
 };
 use allod_core::failure::NodeRefusal;
-use allod_finance::row::compact;
+use allod_finance::row::compact_reference;
 use allod_formats::{
     invoice::{Invoice, InvoiceError},
     json,
@@ -37,7 +37,7 @@ pub fn routes() -> Routes {
 
 async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
     Ok(GivenJson {
-        told: told(invoice(&api, request.name, &request.body).await?),
+        told: deliveries_json(invoice(&api, request.name, &request.body).await?),
     })
 }
 
@@ -45,7 +45,7 @@ async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
 /// customer has.
 pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<DeliveryStatus>> {
     let fields = invoice
-        .fields()
+        .to_fields()
         .map_err(|InvoiceError(member, why)| bad_parameter(member, why))?;
 
     // A file can show any bank account, even as a picture, and a correction or a credit note can
@@ -54,15 +54,15 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
         matches!(*name, "total" | "payable") && value.to_string().starts_with('-')
     });
     if invoice.original.is_some() || invoice.preceding_invoice.is_some() || is_credit {
-        api.run(allod_protocol::sharing::staff::SendRestrictedInvoice)
+        api.run(allod_protocol::sharing::staff::CheckRestrictedInvoice)
             .await?;
     }
 
-    let record = record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
-    let turn = api.kept::<Numbering>();
-    let number = compact(record.id.as_str());
+    let record = parse_record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
+    let turn = api.state::<Numbering>();
+    let number = compact_reference(record.id.as_str());
     let _turn = turn.0
-        [allod_app::server::rows::fingerprint(number.as_bytes()) as usize % turn.0.len()]
+        [allod_app::server::rows::short_digest(number.as_bytes()) as usize % turn.0.len()]
     .lock()
     .await;
     let known = match api
@@ -98,9 +98,9 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
         }
 
         items.push(SetItem {
-            path: field_path(&path)?,
-            explicit: None,
-            schema: None,
+            path: parse_field_path(&path)?,
+            explicit_type: None,
+            schema_type: None,
             input: Input::Typed(value),
         });
     }
@@ -109,7 +109,7 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
         .run(command::Give {
             peer,
             items,
-            purpose: read_purpose(PURPOSE)?,
+            purpose: parse_purpose(PURPOSE)?,
         })
         .await?
         .1)
@@ -118,11 +118,11 @@ pub async fn invoice(api: &Api, peer: String, invoice: &Invoice) -> Reply<Vec<De
 /// Whether an invoice has a number that a customer's payments and credit notes can't tell from this
 /// record's.
 async fn has_similar_number(api: &Api, record: &RecordPath) -> Reply<bool> {
-    if compact(record.id.as_str()).is_empty() {
+    if compact_reference(record.id.as_str()).is_empty() {
         return Ok(false);
     }
 
-    let own = compact(&record.to_string());
+    let own = compact_reference(&record.to_string());
     let list = |page| command::List {
         kind: Some(record.kind.clone()),
         record: None,
@@ -133,7 +133,7 @@ async fn has_similar_number(api: &Api, record: &RecordPath) -> Reply<bool> {
         .list_all(list)
         .await?
         .iter()
-        .any(|other| compact(&other.id) == own))
+        .any(|other| compact_reference(&other.id) == own))
 }
 
 /// Keeps two calls with one number from both finding it free. Calls wait for customers, so there
@@ -148,7 +148,7 @@ async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Repl
         fields,
     } = request;
     Ok(GivenJson {
-        told: told(give(&api, name, &record, fields, language_of(&headers)).await?),
+        told: deliveries_json(give(&api, name, &record, fields, language_of(&headers)).await?),
     })
 }
 
@@ -161,11 +161,11 @@ pub async fn give(
     fields: Map<String, Value>,
     lang: Lang,
 ) -> Reply<Vec<DeliveryStatus>> {
-    let record = record_path(record)?;
+    let record = parse_record_path(record)?;
     let mut items = Vec::new();
     for (name, value) in fields {
-        let path = field_path(&format!("{record}/{name}"))?;
-        let schema = Schema::of(&record.kind).and_then(|schema| schema.type_of(&path.field));
+        let path = parse_field_path(&format!("{record}/{name}"))?;
+        let schema = Schema::for_kind(&record.kind).and_then(|schema| schema.type_of(&path.field));
         // Other kinds read any JSON as the type of their schema, which would let a whole proof pass
         // for a text.
         let is_strict = schema.is_some_and(|of| {
@@ -190,7 +190,7 @@ pub async fn give(
             Value::Array(_) => (Some(Type::List), value.to_string(), Lang::English),
             Value::Object(_) => (Some(Type::Map), value.to_string(), Lang::English),
             _ => (
-                json::untyped_scalar(&value).map(|scalar| scalar.kind_of()),
+                json::infer_scalar(&value).map(|scalar| scalar.value_type()),
                 value.to_string(),
                 Lang::English,
             ),
@@ -198,10 +198,10 @@ pub async fn give(
         let explicit = schema.or(own);
 
         items.push(SetItem {
-            input: written(&path, explicit, text, lang)?,
+            input: input_from_text(&path, explicit, text, lang)?,
             path,
-            explicit,
-            schema,
+            explicit_type: explicit,
+            schema_type: schema,
         });
     }
 
@@ -209,7 +209,7 @@ pub async fn give(
         .run(command::Give {
             peer,
             items,
-            purpose: read_purpose(PURPOSE)?,
+            purpose: parse_purpose(PURPOSE)?,
         })
         .await?
         .1)

@@ -2,12 +2,12 @@
 //! shards.
 
 use allod_api::{GatewayDone, Operation};
-use allod_app::server::{bad_parameter, input::Whole};
+use allod_app::server::{bad_parameter, input::BufferedBody};
 use allod_core::failure::Failure;
 use allod_crypto::sha256;
 use allod_protocol::{
     model::{audit::Actor, refusal::Refusal},
-    sharing::calls::Claim,
+    sharing::idempotency::IdempotentCall,
 };
 use axum::http::{header::AUTHORIZATION, request::Parts};
 use itertools::Itertools;
@@ -28,7 +28,7 @@ pub fn is_given(head: &Parts) -> bool {
 
 /// The digests by which the store knows a call. The API key's secret goes into both, and is stored
 /// nowhere, so the store can't be used to guess a request.
-pub fn claim(head: &Parts) -> Result<Claim, Failure> {
+pub fn claim(head: &Parts) -> Result<IdempotentCall, Failure> {
     let given = head
         .headers
         .get_all(HEADER)
@@ -66,11 +66,11 @@ pub fn claim(head: &Parts) -> Result<Claim, Failure> {
     let line = format!("{} {}\n", head.method, head.uri.path());
     let body = head
         .extensions
-        .get::<Whole>()
-        .map(Whole::as_ref)
+        .get::<BufferedBody>()
+        .map(BufferedBody::as_ref)
         .unwrap_or_default();
     let request = sha256(&[b"allod/request/1", &named, line.as_bytes(), body]);
-    Ok(Claim {
+    Ok(IdempotentCall {
         key: actor.id,
         id: first_half(named),
         request,
@@ -79,8 +79,8 @@ pub fn claim(head: &Parts) -> Result<Claim, Failure> {
 
 /// The claim under which the first shard notes which shard got a call. It fits any request of that
 /// name.
-pub fn of_shard(claim: Claim) -> Claim {
-    Claim {
+pub fn of_shard(claim: IdempotentCall) -> IdempotentCall {
+    IdempotentCall {
         id: first_half(sha256(&[b"allod/call-shard/1", &claim.id])),
         request: [0; 32],
         ..claim

@@ -28,7 +28,7 @@ use allod_protocol::{
         systems::{ListSystems, MIRROR},
     },
 };
-use allod_store::postgres::{BadUrl, Fault, Target};
+use allod_store::postgres::{BadUrl, DatabaseTarget, Fault};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
 
 use self::{
@@ -47,7 +47,7 @@ struct Worker(Mutex<Option<JoinHandle<()>>>);
 /// is set and no other shard could set one.
 pub async fn start(api: Api) {
     if api.is_company() {
-        api.kept::<Worker>()
+        api.state::<Worker>()
             .0
             .lock()
             .await
@@ -65,12 +65,13 @@ pub async fn start(api: Api) {
 /// and `are_gone` does not declare its copies gone. Nothing has changed then.
 async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
     let node = api.node();
-    let worker = api.kept::<Worker>();
+    let worker = api.state::<Worker>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
-    let target = Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl {
-        fault: fault.to_owned(),
-    })?;
+    let target =
+        DatabaseTarget::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl {
+            fault: fault.to_owned(),
+        })?;
     let mut database = Database::connect(&target, &before.node, node).await?;
     database.try_out().await?;
     let other = before.url.clone().filter(|old| !is_same(old, &url));
@@ -81,7 +82,11 @@ async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failur
             None => false,
         };
         database.create().await?;
-        api.run(SetMirror { url, are_gone }).await?;
+        api.run(SetMirror {
+            url,
+            old_copies_are_gone: are_gone,
+        })
+        .await?;
         Ok(may_be_left)
     };
     paused(api, &mut task, setting).await
@@ -95,13 +100,16 @@ async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failur
 /// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies
 /// gone.
 async fn remove(api: &Api, are_gone: bool) -> Result<bool, Failure> {
-    let worker = api.kept::<Worker>();
+    let worker = api.state::<Worker>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
     let url = before.url.as_ref().ok_or(Refusal::NoMirror {})?;
     let removing = async {
         let may_be_left = empty(api, url, &before, are_gone).await?;
-        api.run(RemoveMirror { are_gone }).await?;
+        api.run(RemoveMirror {
+            old_copies_are_gone: are_gone,
+        })
+        .await?;
         Ok(may_be_left)
     };
     paused(api, &mut task, removing).await
@@ -160,8 +168,8 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
     let lag = system
         .oldest
         .map_or(Duration::ZERO, |oldest| api.now().since(oldest));
-    let database = Target::parse(url)
-        .map(|target| target.place())
+    let database = DatabaseTarget::parse(url)
+        .map(|target| target.location())
         .unwrap_or_default();
     let mut status = MirrorJson {
         state: state.into(),
@@ -174,7 +182,7 @@ pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
         left_copies: None,
     };
 
-    if let Some(fault) = &*api.kept::<Health>().fault.borrow() {
+    if let Some(fault) = &*api.state::<Health>().fault.borrow() {
         mark_down(&mut status, fault);
     }
     Ok(Some(status))
@@ -193,7 +201,7 @@ async fn check(api: &Api) -> Result<Option<MirrorJson>, Failure> {
         return Ok(Some(before));
     }
 
-    let health = api.kept::<Health>();
+    let health = api.state::<Health>();
     let mut looked = health.fault.subscribe();
     health.asked.notify_one();
     let is_silent = timeout(CHECK_WITHIN, looked.changed()).await.is_err();
@@ -221,19 +229,19 @@ async fn paused(
     }
     let outcome = work.await;
     if outcome.is_ok() {
-        api.kept::<Health>().forget();
+        api.state::<Health>().forget();
     }
     *task = Some(spawn(api));
     outcome
 }
 
 fn spawn(api: &Api) -> JoinHandle<()> {
-    tokio::spawn(worker::run(Arc::clone(api.node()), api.kept()))
+    tokio::spawn(worker::run(Arc::clone(api.node()), api.state()))
 }
 
 fn not_emptied(fault: Fault) -> Failure {
     NodeRefusal::MirrorNotEmptied {
-        fault: fault.word().to_owned(),
+        fault: fault.kind().to_owned(),
         sqlstate: fault.sqlstate().to_owned(),
     }
     .into()
@@ -241,6 +249,6 @@ fn not_emptied(fault: Fault) -> Failure {
 
 fn mark_down(status: &mut MirrorJson, fault: &Fault) {
     status.state = MirrorState::Down.into();
-    status.fault = Some(fault.word().to_owned());
+    status.fault = Some(fault.kind().to_owned());
     status.sqlstate = Some(fault.sqlstate().to_owned()).filter(|code| !code.is_empty());
 }

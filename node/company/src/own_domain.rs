@@ -5,14 +5,14 @@ use allod_api::{
     Time,
 };
 use allod_app::server::{Api, Reply, Routes};
-use allod_core::{computer::COMPUTER, domain_file, domain_file::key_text};
-use allod_daemon::{HasNode, ways};
+use allod_core::{computer::COMPUTER, domain_file, domain_file::format_key};
+use allod_daemon::{HasNode, shard_addresses};
 use allod_protocol::{
     model::refusal::Refusal,
     peer::{
-        domain::{Found, Listed, Ours, usable},
-        pairing::entrances::ListCounter,
-        restore_key::{Recent, Seen},
+        domain::{CheckResult, ListedAddresses, ManageDomain, usable_addresses},
+        pairing::invitation_boxes::ListCounterBoxes,
+        restore_key::{ListRecentKeys, MarkPublished},
     },
     step::command,
 };
@@ -21,23 +21,27 @@ pub fn routes() -> Routes {
     routes!("domain", [prove_domain, show_domain, remove_domain])
 }
 
-async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
+async fn own(api: &Api, task: ManageDomain, fetches: bool) -> Reply<OwnDomainJson> {
     let claim = api.output(task).await?.ok_or(Refusal::NoDomain {})?;
     let status = api.output(command::Status {}).await?;
-    let mut restores = api.output(Recent).await?;
+    let mut restores = api.output(ListRecentKeys).await?;
     let keys = Vec::from_iter(restores.iter().map(|restore| restore.key));
     let (found, listed, named) = if fetches {
-        domain_file::fetch_all(COMPUTER, &claim).await
+        domain_file::fetch_with_restores(COMPUTER, &claim).await
     } else {
-        (Found::NoAnswer, Listed::default(), Vec::new())
+        (
+            CheckResult::NoAnswer,
+            ListedAddresses::default(),
+            Vec::new(),
+        )
     };
 
-    if found != Found::NoAnswer && !keys.is_empty() {
+    if found != CheckResult::NoAnswer && !keys.is_empty() {
         let seen = keys
             .iter()
             .copied()
-            .filter(|key| named.contains(&key_text(key)));
-        restores = api.output(Seen(seen.collect())).await?;
+            .filter(|key| named.contains(&format_key(key)));
+        restores = api.output(MarkPublished(seen.collect())).await?;
     }
 
     let is_published = restores.iter().all(|restore| restore.is_published);
@@ -46,14 +50,14 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
         is_published,
     });
     let (file, wanted) =
-        domain_file::write(&claim.key, &keys, to_list(api, &status.addresses).await?);
-    let is_outdated = found == Found::Named && !domain_file::covers(&listed, &wanted);
+        domain_file::render(&claim.key, &keys, to_list(api, &status.addresses).await?);
+    let is_outdated = found == CheckResult::Named && !domain_file::covers(&listed, &wanted);
     let state = match found {
-        Found::Named => DomainState::Proven,
-        Found::NotNamed => DomainState::Denied,
-        Found::NoAnswer => DomainState::Unchecked,
+        CheckResult::Named => DomainState::Proven,
+        CheckResult::NotNamed => DomainState::Denied,
+        CheckResult::NoAnswer => DomainState::Unchecked,
     };
-    let key = key_text(&claim.key);
+    let key = format_key(&claim.key);
     let url = domain_file::url(&claim);
 
     Ok(OwnDomainJson {
@@ -69,24 +73,25 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
 
 /// What the file is to list: this node's addresses and counter, or the addresses of each shard if
 /// there are several.
-async fn to_list(api: &Api, own: &[String]) -> Reply<Listed> {
+async fn to_list(api: &Api, own: &[String]) -> Reply<ListedAddresses> {
     let members = api.node().shards_with_addresses()?;
     let [_, .., last] = &members[..] else {
-        return Ok(Listed {
-            addresses: usable(own),
+        return Ok(ListedAddresses {
+            addresses: usable_addresses(own),
             shards: Vec::new(),
-            counter: api.output(ListCounter).await?,
+            counter: api.output(ListCounterBoxes).await?,
         });
     };
 
     let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];
     for member in &members {
-        shards[usize::from(member.row.shard)] =
-            usable(&ways::one_for_each_place(&member.row.notice.addresses));
+        shards[usize::from(member.row.shard)] = usable_addresses(
+            &shard_addresses::one_per_endpoint(&member.row.notice.addresses),
+        );
     }
 
-    Ok(Listed {
-        addresses: usable(&ways::across(&members)),
+    Ok(ListedAddresses {
+        addresses: usable_addresses(&shard_addresses::interleave_addresses(&members)),
         shards,
         counter: Vec::new(),
     })
@@ -94,19 +99,21 @@ async fn to_list(api: &Api, own: &[String]) -> Reply<Listed> {
 
 async fn prove_domain(api: Api, request: ProveDomain) -> Reply<OwnDomainJson> {
     let task = if request.new_key {
-        Ours::ProveAnew(request.domain)
+        ManageDomain::ProveWithNewKey(request.domain)
     } else {
-        Ours::Prove(request.domain)
+        ManageDomain::Prove(request.domain)
     };
     own(&api, task, true).await
 }
 
 async fn show_domain(api: Api, request: ShowDomain) -> Reply<OwnDomainJson> {
-    own(&api, Ours::Show, !request.unchecked).await
+    own(&api, ManageDomain::Show, !request.unchecked).await
 }
 
 async fn remove_domain(api: Api, _: RemoveDomain) -> Reply<DoneJson> {
-    api.output(Ours::Show).await?.ok_or(Refusal::NoDomain {})?;
-    api.run(Ours::Remove).await?;
+    api.output(ManageDomain::Show)
+        .await?
+        .ok_or(Refusal::NoDomain {})?;
+    api.run(ManageDomain::Remove).await?;
     Ok(DoneJson::done())
 }

@@ -3,29 +3,29 @@
 use allod_api::{AddRecipient, ListRecipients, RemoveRecipient};
 use allod_app::server::{
     Routes,
-    input::{require_purpose, selectors},
+    input::{parse_selectors, require_purpose},
 };
-use allod_protocol::{sharing::recipients::OurRecipients, step::command::Recipient};
+use allod_protocol::{sharing::recipients::RecipientsTask, step::command::Recipient};
 
 pub fn routes() -> Routes {
     routes!(
         "recipients",
         [
-            list_recipients = |_: ListRecipients| Ok(OurRecipients::List),
+            list_recipients = |_: ListRecipients| Ok(RecipientsTask::List),
             add_recipient = |AddRecipient {
                                  name,
                                  site,
                                  purpose,
                                  gets,
-                             }| Ok(OurRecipients::Add(
+                             }| Ok(RecipientsTask::Add(
                 require_purpose(&purpose)?,
                 Recipient::new(
                     name.trim().to_owned(),
                     site.trim().to_ascii_lowercase(),
-                    selectors(&gets)?
+                    parse_selectors(&gets)?
                 )
             )),
-            remove_recipient = |RemoveRecipient { name }| Ok(OurRecipients::Remove(name))
+            remove_recipient = |RemoveRecipient { name }| Ok(RecipientsTask::Remove(name))
         ]
     )
 }

@@ -5,12 +5,12 @@ use std::time::Duration;
 use allod_api::{ApproveReview, CustomersBackJson, ReviewJson, ShowReview, Time};
 use allod_app::{
     server::{Api, Reply, Routes},
-    shards::Others,
+    shards::OtherShards,
 };
 use allod_core::doctor::Check;
 use allod_protocol::{
     model::refusal::Code,
-    operations::review::{Approve, List, Waiting},
+    operations::review::{Approve, List, PendingReview},
     step::command::Status,
 };
 
@@ -20,19 +20,19 @@ pub fn routes() -> Routes {
     routes!("node", [review_show, review_approve])
 }
 
-async fn review_show(api: Api, others: Others, _: ShowReview) -> Reply<ReviewJson> {
+async fn review_show(api: Api, others: OtherShards, _: ShowReview) -> Reply<ReviewJson> {
     Ok(counted(&api, api.output(List).await?)
         .await?
-        .with(others.repeat().await))
+        .merge_shards(others.forward_request().await))
 }
 
 async fn review_approve(
     api: Api,
-    others: Others,
+    others: OtherShards,
     ApproveReview { id }: ApproveReview,
 ) -> Reply<ReviewJson> {
     let ours = api.output(Approve(id)).await;
-    let theirs = others.repeat().await;
+    let theirs = others.forward_request().await;
     let ours = match ours {
         // Only another shard was restored.
         Err(failure) if failure.code == Code::NotFound && !theirs.is_empty() => {
@@ -40,12 +40,12 @@ async fn review_approve(
         }
         ours => ours?,
     };
-    Ok(counted(&api, ours).await?.with(theirs))
+    Ok(counted(&api, ours).await?.merge_shards(theirs))
 }
 
 /// Adds how many customers are back. The engine keeps these counts, but a large company waits some
 /// seconds for them after a start. So they are left out once the restore is long past.
-async fn counted(api: &Api, waiting: Waiting) -> Reply<ReviewJson> {
+async fn counted(api: &Api, waiting: PendingReview) -> Reply<ReviewJson> {
     let restored = waiting
         .restored
         .filter(|at| api.now().since(*at) < COUNTED_FOR);
@@ -67,5 +67,5 @@ async fn counted(api: &Api, waiting: Waiting) -> Reply<ReviewJson> {
 
 pub async fn examine(api: &Api) -> Option<Check> {
     let waiting = ReviewJson::from(api.output(List).await.ok()?);
-    (!waiting.is_empty()).then(|| Check::bad("review", "review-waits"))
+    (!waiting.is_empty()).then(|| Check::problem("review", "review-waits"))
 }

@@ -33,7 +33,7 @@ use allod_core::{
     system::locked,
 };
 use allod_crypto::{SecretKey, ct_eq, hmac32};
-use allod_store::postgres::{Member, Notice, Shard, State};
+use allod_store::postgres::{Member, Shard, ShardNotice, ShardState};
 use axum::{
     body::Body,
     extract::Request,
@@ -154,7 +154,7 @@ impl Shards {
     pub fn announce(&self, url: String, certificate: Option<[u8; 32]>) {
         let told = (Some(url), certificate, self.nonce);
         self.shard
-            .tell(|notice| (notice.gateway, notice.certificate, notice.nonce) = told);
+            .update_notice(|notice| (notice.gateway, notice.certificate, notice.nonce) = told);
     }
 
     /// The number of this node's shard.
@@ -175,7 +175,7 @@ impl Shards {
     pub fn members(&self) -> Vec<Member> {
         let mut members = self.shard.members();
         let mut last = locked(&self.last_list);
-        members.retain(|member| member.row.state != State::Filling);
+        members.retain(|member| member.row.state != ShardState::Filling);
         if !members.is_empty() || last.0.elapsed() >= LIST_KEPT {
             *last = (Instant::now(), members);
         }
@@ -206,13 +206,13 @@ impl Shards {
             let turn = looking.lock_owned().await;
             // A look that began meanwhile serves all who waited.
             let waited = asked.elapsed();
-            if shard.last_look().is_some_and(|last| last.age() < waited) {
+            if shard.last_poll().is_some_and(|last| last.age() < waited) {
                 return true;
             }
 
             let looked = blocking(move || {
                 let _turn = turn;
-                Ok(shard.look().is_ok())
+                Ok(shard.poll_shards().is_ok())
             });
             looked.await.unwrap_or(false)
         };
@@ -333,7 +333,7 @@ impl Shards {
             Away::Down
         })?;
 
-        let Notice {
+        let ShardNotice {
             gateway,
             certificate,
             nonce,

@@ -13,8 +13,8 @@ use allod_api::{
     ListStaff, LoginJson, RemoveLogin,
 };
 use allod_app::{
-    server::{Api, Reply, Routes, bad_parameter, internal, page},
-    shards::Others,
+    server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_page},
+    shards::OtherShards,
 };
 use allod_core::{computer::blocking, passphrase};
 use allod_crypto::{ct_eq, hash_password};
@@ -48,11 +48,11 @@ pub(crate) fn routes() -> Routes {
 }
 
 async fn hashed(api: &Api, password: Zeroizing<String>, salt: [u8; 32]) -> Reply<[u8; 32]> {
-    let turn = Arc::clone(&api.kept::<Hashing>().0).lock_owned().await;
+    let turn = Arc::clone(&api.state::<Hashing>().0).lock_owned().await;
     // The turn ends with the work, also if its caller has hung up.
     blocking(move || {
         let _turn = turn;
-        hash_password(password.as_bytes(), &salt).ok_or_else(|| internal("password"))
+        hash_password(password.as_bytes(), &salt).ok_or_else(|| internal_failure("password"))
     })
     .await
 }
@@ -73,7 +73,7 @@ async fn add_login(api: Api, AddLogin { name, role }: AddLogin) -> Reply<AddedLo
     let role = role
         .known()
         .ok_or_else(|| bad_parameter("role", "is not owner, serve or view"))?;
-    let password = passphrase::suggestion();
+    let password = passphrase::generate_suggestion();
     let mut salt = [0; 32];
     allod_platform::rng().fill_bytes(&mut salt);
     let hash = hashed(&api, Zeroizing::new(password.clone()), salt).await?;
@@ -112,7 +112,7 @@ async fn check_login(
                 .unwrap_or_default();
 
             // A tablet's keyboard adds capitals and spaces of its own.
-            let typed = Zeroizing::new(password.wiped().to_lowercase());
+            let typed = Zeroizing::new(password.into_zeroizing().to_lowercase());
             let typed = hashed(
                 &api,
                 Zeroizing::new(Vec::from_iter(typed.split_whitespace()).join(" ")),
@@ -124,7 +124,7 @@ async fn check_login(
         (None, Some(secret)) => {
             api.output(FindLogin {
                 name,
-                proxy: Some(ProxySecret::of(secret.wiped().as_bytes())),
+                proxy: Some(ProxySecret::from_secret(secret.into_zeroizing().as_bytes())),
             })
             .await?
         }
@@ -133,8 +133,8 @@ async fn check_login(
     Ok(found.ok_or(Refusal::LoginRefused {})?.into())
 }
 
-async fn list_audit(api: Api, others: Others, request: ListAudit) -> Reply<Items<AuditJson>> {
-    let page = page(request.limit, request.after)?;
+async fn list_audit(api: Api, others: OtherShards, request: ListAudit) -> Reply<Items<AuditJson>> {
+    let page = parse_page(request.limit, request.after)?;
     let read = ReadAudit {
         customer: request.customer,
         by: request.by,
@@ -145,10 +145,10 @@ async fn list_audit(api: Api, others: Others, request: ListAudit) -> Reply<Items
         Err(failure) if failure.code == Code::NotFound && api.shards().is_some() => {
             Items::from_iter([])
         }
-        listing => Items::of(listing?),
+        listing => Items::from_listing(listing?),
     };
     Ok(others
-        .merge(&page, own, |one: &AuditJson| one.line.clone())
+        .merge_pages(&page, own, |one: &AuditJson| one.line.clone())
         .await)
 }
 
@@ -156,7 +156,7 @@ async fn audit_attempt(
     api: Api,
     AuditAttempt { operation, refused }: AuditAttempt,
 ) -> Reply<DoneJson> {
-    api.run(allod_protocol::sharing::audit::Attempted {
+    api.run(allod_protocol::sharing::audit::RecordAttempt {
         operation,
         was_refused: refused,
     })

@@ -16,7 +16,7 @@ pub fn socket_path(home: &Path, id: AgentId) -> PathBuf {
 }
 
 /// Lists the assistants' folders in a home. There are none if the home cannot be read.
-pub fn folders(home: &Path) -> impl Iterator<Item = PathBuf> {
+pub fn list_folders(home: &Path) -> impl Iterator<Item = PathBuf> {
     let entries = fs::read_dir(home).into_iter().flatten().flatten();
     entries
         .filter(|entry| {

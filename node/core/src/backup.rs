@@ -8,54 +8,55 @@
 //!
 //! [`allod_crypto::backup`] cuts the content into sealed parts, and `docs/PROTOCOL.md` specifies
 //! every byte. Rows are in key order and stay sealed under the keys of the included vault, which is
-//! from the same moment. [`export`] decides what of each row gets in. A backup does not depend on
-//! the store engine.
+//! from the same moment. [`export_row`] decides what of each row gets in. A backup does not depend
+//! on the store engine.
 
 use std::io::{self, Read, Write};
 
 use allod_crypto::{
-    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPlace, Phrase,
-    Vault,
+    BackupError, BackupHeader, BackupOpener, BackupSealer, CryptoRng, OpenError, PartPosition,
+    Phrase, Vault,
     backup::{BACKUP_HEADER_BYTES, BACKUP_SEALED_MAX_BYTES},
     limits::BACKUP_PART_MAX_BYTES,
     seal::SEAL_OVERHEAD_BYTES,
 };
 use allod_protocol::{
     model::{limits::PETNAME_MAX_BYTES, time::Timestamp},
-    operations::backup::export,
+    operations::backup::export_row,
     step::store::{KEY_MAX_BYTES, Row, StoreFault, View},
 };
 use zeroize::Zeroizing;
 
 use crate::{
-    kind::KindWord,
+    kind::ConfiguredKind,
     limits::{BACKUP_PAGE_ROWS, CONFIG_MAX_BYTES, RESERVED_TABLE, VAULT_MAX_BYTES},
 };
 
 /// The listen addresses of a person's new computer, also if it is restored from a phone's backup.
 /// They accept connections from this machine only.
-pub const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
+pub const DEFAULT_LISTEN_ADDRESSES: [&str; 2] =
+    ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 /// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB).
 const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
 /// The tag that precedes each row.
-const ROW: u8 = 1;
+const ROW_TAG: u8 = 1;
 /// The tag that precedes the final row count.
-const END: u8 = 0;
+const END_TAG: u8 = 0;
 /// The content version.
 const VERSION: u32 = 5;
 /// The oldest version that is read. It is written for a node without a gateway.
-const WITHOUT_GATEWAY: u32 = 4;
+const VERSION_WITHOUT_GATEWAY: u32 = 4;
 
 /// The metadata that precedes the rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct About {
+pub struct BackupMetadata {
     /// When the backup was made.
-    pub at: Timestamp,
+    pub created_at: Timestamp,
     /// The node's own id.
-    pub node: String,
+    pub node_id: String,
     /// What the node calls itself.
     pub name: String,
-    pub kind: KindWord,
+    pub kind: ConfiguredKind,
     /// Whether the node forwards other nodes' hints, if its settings say so explicitly.
     pub carry: Option<bool>,
     /// The listen addresses.
@@ -70,18 +71,18 @@ pub struct About {
     pub peers: u64,
 }
 
-impl About {
+impl BackupMetadata {
     /// Creates metadata with the settings of a person's new computer. The caller fills in the time
     /// and the counts.
     #[must_use]
-    pub fn new(node: String, name: String, kind: KindWord) -> Self {
+    pub fn new(node: String, name: String, kind: ConfiguredKind) -> Self {
         Self {
-            at: Timestamp::default(),
-            node,
+            created_at: Timestamp::default(),
+            node_id: node,
             name,
             kind,
             carry: None,
-            listen: LISTEN_HERE.map(str::to_owned).to_vec(),
+            listen: DEFAULT_LISTEN_ADDRESSES.map(str::to_owned).to_vec(),
             announce: Vec::new(),
             gateway: String::new(),
             records: 0,
@@ -99,7 +100,7 @@ pub struct BackupWriter<W, R> {
     vault: Vault,
     sealer: BackupSealer,
     part: Zeroizing<Vec<u8>>,
-    rows: u64,
+    row_count: u64,
     size_bytes: u64,
 }
 
@@ -108,14 +109,14 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     ///
     /// # Errors
     /// If `out` fails, or if a part of the metadata is longer than a reader accepts.
-    pub fn begin(out: W, metadata: &About, vault: &Vault, mut rng: R) -> io::Result<Self> {
+    pub fn begin(out: W, metadata: &BackupMetadata, vault: &Vault, mut rng: R) -> io::Result<Self> {
         let vault_file = vault.to_bytes(&mut rng);
         Self::begin_with_file(out, metadata, vault, &vault_file, rng)
     }
 
     fn begin_with_file(
         mut out: W,
-        metadata: &About,
+        metadata: &BackupMetadata,
         vault: &Vault,
         vault_file: &[u8],
         mut rng: R,
@@ -136,22 +137,22 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
             vault: snapshot,
             sealer,
             part,
-            rows: 0,
+            row_count: 0,
             size_bytes: header.len() as u64,
         };
 
         writer.push_metadata(metadata)?;
-        writer.push_long(vault_file, VAULT_MAX_BYTES as usize)?;
+        writer.push_length_prefixed(vault_file, VAULT_MAX_BYTES as usize)?;
         Ok(writer)
     }
 
-    fn push_metadata(&mut self, metadata: &About) -> io::Result<()> {
+    fn push_metadata(&mut self, metadata: &BackupMetadata) -> io::Result<()> {
         let version = if metadata.gateway.is_empty() {
-            WITHOUT_GATEWAY
+            VERSION_WITHOUT_GATEWAY
         } else {
             VERSION
         };
-        let kind = u8::from(metadata.kind == KindWord::Vendor);
+        let kind = u8::from(metadata.kind == ConfiguredKind::Company);
         let carry = match metadata.carry {
             None => 0,
             Some(false) => 1,
@@ -161,16 +162,16 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         let announce = metadata.announce.join("\n");
 
         self.push(&version.to_le_bytes())?;
-        self.push(&metadata.at.as_millis().to_le_bytes())?;
-        self.push_long(metadata.node.as_bytes(), PETNAME_MAX_BYTES)?;
-        self.push_long(metadata.name.as_bytes(), PETNAME_MAX_BYTES)?;
+        self.push(&metadata.created_at.as_millis().to_le_bytes())?;
+        self.push_length_prefixed(metadata.node_id.as_bytes(), PETNAME_MAX_BYTES)?;
+        self.push_length_prefixed(metadata.name.as_bytes(), PETNAME_MAX_BYTES)?;
         self.push(&[kind, carry])?;
         self.push(&metadata.records.to_le_bytes())?;
         self.push(&metadata.peers.to_le_bytes())?;
-        self.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?;
-        self.push_long(announce.as_bytes(), CONFIG_MAX_BYTES as usize)?;
-        if version > WITHOUT_GATEWAY {
-            self.push_long(metadata.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        self.push_length_prefixed(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        self.push_length_prefixed(announce.as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        if version > VERSION_WITHOUT_GATEWAY {
+            self.push_length_prefixed(metadata.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
         }
         Ok(())
     }
@@ -180,29 +181,30 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     ///
     /// # Panics
     /// If the key is longer than 255 bytes.
-    pub fn row(&mut self, key: &[u8], value: &[u8]) -> io::Result<()> {
-        let exported = export(&self.vault, key, value, &mut self.rng).map_err(io::Error::other)?;
+    pub fn write_row(&mut self, key: &[u8], value: &[u8]) -> io::Result<()> {
+        let exported =
+            export_row(&self.vault, key, value, &mut self.rng).map_err(io::Error::other)?;
         let Some(value) = exported else { return Ok(()) };
 
         let key_length = u8::try_from(key.len()).expect("keys have 128 bytes at most");
-        self.rows += 1;
-        self.push(&[ROW, key_length])?;
+        self.row_count += 1;
+        self.push(&[ROW_TAG, key_length])?;
         self.push(key)?;
-        self.push_long(&value, BACKUP_VALUE_MAX_BYTES)
+        self.push_length_prefixed(&value, BACKUP_VALUE_MAX_BYTES)
     }
 
     /// Writes the last part, and returns the writer and the backup's size in bytes.
-    pub fn end(mut self) -> io::Result<(W, u64)> {
-        self.push(&[END])?;
-        self.push(&self.rows.to_le_bytes())?;
-        self.seal(PartPlace::Last)?;
+    pub fn finish(mut self) -> io::Result<(W, u64)> {
+        self.push(&[END_TAG])?;
+        self.push(&self.row_count.to_le_bytes())?;
+        self.seal_and_write_part(PartPosition::Last)?;
         self.out.flush()?;
         Ok((self.out, self.size_bytes))
     }
 
     /// Writes a length and the bytes. It rejects what the reader would reject, since nobody would
     /// notice that before the backup is needed.
-    fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize) -> io::Result<()> {
+    fn push_length_prefixed(&mut self, bytes: &[u8], size_max_bytes: usize) -> io::Result<()> {
         let length = match u32::try_from(bytes.len()) {
             Ok(length) if bytes.len() <= size_max_bytes => length,
             _ => {
@@ -221,7 +223,7 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         while !bytes.is_empty() {
             // A full part is sealed only when more bytes follow, so the last part is never empty.
             if self.part.len() == BACKUP_PART_MAX_BYTES {
-                self.seal(PartPlace::Inner)?;
+                self.seal_and_write_part(PartPosition::Inner)?;
             }
 
             let capacity = BACKUP_PART_MAX_BYTES - self.part.len();
@@ -232,8 +234,8 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         Ok(())
     }
 
-    fn seal(&mut self, position: PartPlace) -> io::Result<()> {
-        let sealed = self.sealer.part(&self.part, position, &mut self.rng);
+    fn seal_and_write_part(&mut self, position: PartPosition) -> io::Result<()> {
+        let sealed = self.sealer.seal_part(&self.part, position, &mut self.rng);
         self.part.clear();
         self.size_bytes += sealed.len() as u64;
         self.out.write_all(&sealed)
@@ -252,21 +254,21 @@ pub enum WriteError {
 /// Writes a whole backup, and returns the writer and the backup's size in bytes.
 pub fn write<W: Write>(
     out: W,
-    metadata: &About,
+    metadata: &BackupMetadata,
     view: &dyn View,
     vault: &Vault,
     rng: &mut dyn CryptoRng,
 ) -> Result<(W, u64), WriteError> {
     let mut writer = BackupWriter::begin(out, metadata, vault, rng)?;
-    for row in rows_of(view) {
+    for row in scan_all_rows(view) {
         let (key, value) = row?;
-        writer.row(&key, &value)?;
+        writer.write_row(&key, &value)?;
     }
-    Ok(writer.end()?)
+    Ok(writer.finish()?)
 }
 
 /// All rows in key order, read page by page.
-pub fn rows_of(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
+pub fn scan_all_rows(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
     let mut page = Vec::new().into_iter();
     let mut last_key = None::<Vec<u8>>;
 
@@ -290,7 +292,7 @@ pub enum ReadError {
     #[error("{0}")]
     File(#[from] io::Error),
     #[error("this is no backup")]
-    NoBackup,
+    NotABackup,
     #[error(
         "the backup, or the home in it, has version {version}, which is newer than this program"
     )]
@@ -314,8 +316,8 @@ impl<R: Read> ClosedBackup<R> {
     /// Reads the header, so that a wrong file is refused before the user types 24 words.
     pub fn read(mut input: R) -> Result<Self, ReadError> {
         let bytes = read_up_to(&mut input, BACKUP_HEADER_BYTES)?;
-        let header = BackupHeader::read(&bytes).map_err(|error| match error {
-            BackupError::NoBackup => ReadError::NoBackup,
+        let header = BackupHeader::parse(&bytes).map_err(|error| match error {
+            BackupError::NotABackup => ReadError::NotABackup,
             BackupError::Damaged => ReadError::Damaged,
             BackupError::Newer { version } => ReadError::Newer {
                 version: version.into(),
@@ -334,62 +336,63 @@ impl<R: Read> ClosedBackup<R> {
             .header
             .open(phrase)
             .map_err(|OpenError| ReadError::WrongPhrase)?;
-        let mut rows = Rows {
+        let mut rows = RowReader {
             input: self.input,
             opener,
             part: Zeroizing::default(),
-            at: 0,
-            place: PartPlace::Inner,
+            offset: 0,
+            part_position: PartPosition::Inner,
             next_length: None,
             last_key: Vec::new(),
-            rows: 0,
+            row_count: 0,
         };
 
         let about = rows.read_metadata()?;
-        let vault = Zeroizing::new(rows.long(VAULT_MAX_BYTES as usize)?);
+        let vault = Zeroizing::new(rows.read_length_prefixed(VAULT_MAX_BYTES as usize)?);
         Ok(OpenBackup { about, vault, rows })
     }
 }
 
 /// A backup that is being read.
 pub struct OpenBackup<R> {
-    pub about: About,
+    pub about: BackupMetadata,
     /// The content of the vault file.
     pub vault: Zeroizing<Vec<u8>>,
-    pub rows: Rows<R>,
+    pub rows: RowReader<R>,
 }
 
 /// The unread rest of a backup.
-pub struct Rows<R> {
+pub struct RowReader<R> {
     input: R,
     opener: BackupOpener,
     part: Zeroizing<Vec<u8>>,
     /// The read position in `part`.
-    at: usize,
-    place: PartPlace,
+    offset: usize,
+    part_position: PartPosition,
     /// The next part's length, which was read ahead to find out whether this part is the last.
     next_length: Option<Vec<u8>>,
     last_key: Vec<u8>,
-    rows: u64,
+    row_count: u64,
 }
 
-impl<R: Read> Rows<R> {
+impl<R: Read> RowReader<R> {
     /// The next row, or `None` once the backup has been read and found complete.
     pub fn next_row(&mut self) -> Result<Option<Row>, ReadError> {
-        match self.array()? {
-            [END] => {
-                let count = u64::from_le_bytes(self.array()?);
-                let is_at_end = self.place == PartPlace::Last && self.at == self.part.len();
-                if count == self.rows && is_at_end {
+        match self.read_array()? {
+            [END_TAG] => {
+                let count = u64::from_le_bytes(self.read_array()?);
+                let is_at_end =
+                    self.part_position == PartPosition::Last && self.offset == self.part.len();
+                if count == self.row_count && is_at_end {
                     Ok(None)
                 } else {
                     Err(ReadError::Damaged)
                 }
             }
-            [ROW] => {
-                let [length] = self.array()?;
+            [ROW_TAG] => {
+                let [length] = self.read_array()?;
                 let mut key = vec![0; usize::from(length)];
-                self.fill(&mut key)?;
+                self.read_exact(&mut key)?;
 
                 let is_valid_key =
                     key > self.last_key && key.len() <= KEY_MAX_BYTES && key[0] != RESERVED_TABLE;
@@ -397,47 +400,47 @@ impl<R: Read> Rows<R> {
                     return Err(ReadError::Damaged);
                 }
 
-                let value = self.long(BACKUP_VALUE_MAX_BYTES)?;
+                let value = self.read_length_prefixed(BACKUP_VALUE_MAX_BYTES)?;
                 self.last_key.clone_from(&key);
-                self.rows += 1;
+                self.row_count += 1;
                 Ok(Some((key, value)))
             }
             _ => Err(ReadError::Damaged),
         }
     }
 
-    fn read_metadata(&mut self) -> Result<About, ReadError> {
-        let version = u32::from_le_bytes(self.array()?);
+    fn read_metadata(&mut self) -> Result<BackupMetadata, ReadError> {
+        let version = u32::from_le_bytes(self.read_array()?);
         if version > VERSION {
             return Err(ReadError::Newer {
                 version: version.into(),
             });
         }
-        if version < WITHOUT_GATEWAY {
+        if version < VERSION_WITHOUT_GATEWAY {
             return Err(ReadError::Older);
         }
 
-        Ok(About {
-            at: Timestamp::from_millis(u64::from_le_bytes(self.array()?)),
-            node: self.text(PETNAME_MAX_BYTES)?,
-            name: self.text(PETNAME_MAX_BYTES)?,
-            kind: match self.array()? {
-                [0] => KindWord::Person,
-                [1] => KindWord::Vendor,
+        Ok(BackupMetadata {
+            created_at: Timestamp::from_millis(u64::from_le_bytes(self.read_array()?)),
+            node_id: self.read_text(PETNAME_MAX_BYTES)?,
+            name: self.read_text(PETNAME_MAX_BYTES)?,
+            kind: match self.read_array()? {
+                [0] => ConfiguredKind::Person,
+                [1] => ConfiguredKind::Company,
                 _ => return Err(ReadError::Damaged),
             },
-            carry: match self.array()? {
+            carry: match self.read_array()? {
                 [0] => None,
                 [1] => Some(false),
                 [2] => Some(true),
                 _ => return Err(ReadError::Damaged),
             },
-            records: u64::from_le_bytes(self.array()?),
-            peers: u64::from_le_bytes(self.array()?),
+            records: u64::from_le_bytes(self.read_array()?),
+            peers: u64::from_le_bytes(self.read_array()?),
             listen: self.read_addresses()?,
             announce: self.read_addresses()?,
-            gateway: if version > WITHOUT_GATEWAY {
-                self.text(CONFIG_MAX_BYTES as usize)?
+            gateway: if version > VERSION_WITHOUT_GATEWAY {
+                self.read_text(CONFIG_MAX_BYTES as usize)?
             } else {
                 String::new()
             },
@@ -445,43 +448,44 @@ impl<R: Read> Rows<R> {
     }
 
     fn read_addresses(&mut self) -> Result<Vec<String>, ReadError> {
-        let text = self.text(CONFIG_MAX_BYTES as usize)?;
+        let text = self.read_text(CONFIG_MAX_BYTES as usize)?;
         Ok(text.lines().map(str::to_owned).collect())
     }
 
-    fn text(&mut self, size_max_bytes: usize) -> Result<String, ReadError> {
-        String::from_utf8(self.long(size_max_bytes)?).map_err(|_| ReadError::Damaged)
+    fn read_text(&mut self, size_max_bytes: usize) -> Result<String, ReadError> {
+        String::from_utf8(self.read_length_prefixed(size_max_bytes)?)
+            .map_err(|_| ReadError::Damaged)
     }
 
-    fn long(&mut self, size_max_bytes: usize) -> Result<Vec<u8>, ReadError> {
-        let length = u32::from_le_bytes(self.array()?) as usize;
+    fn read_length_prefixed(&mut self, size_max_bytes: usize) -> Result<Vec<u8>, ReadError> {
+        let length = u32::from_le_bytes(self.read_array()?) as usize;
         if length > size_max_bytes {
             return Err(ReadError::Damaged);
         }
         let mut bytes = vec![0; length];
-        self.fill(&mut bytes)?;
+        self.read_exact(&mut bytes)?;
         Ok(bytes)
     }
 
-    fn array<const N: usize>(&mut self) -> Result<[u8; N], ReadError> {
+    fn read_array<const N: usize>(&mut self) -> Result<[u8; N], ReadError> {
         let mut bytes = [0; N];
-        self.fill(&mut bytes)?;
+        self.read_exact(&mut bytes)?;
         Ok(bytes)
     }
 
-    fn fill(&mut self, mut buffer: &mut [u8]) -> Result<(), ReadError> {
+    fn read_exact(&mut self, mut buffer: &mut [u8]) -> Result<(), ReadError> {
         while !buffer.is_empty() {
-            if self.at == self.part.len() {
-                self.next_part()?;
+            if self.offset == self.part.len() {
+                self.open_next_part()?;
             }
             // Writing to a slice advances it.
-            self.at += buffer.write(&self.part[self.at..])?;
+            self.offset += buffer.write(&self.part[self.offset..])?;
         }
         Ok(())
     }
 
-    fn next_part(&mut self) -> Result<(), ReadError> {
-        if self.place == PartPlace::Last {
+    fn open_next_part(&mut self) -> Result<(), ReadError> {
+        if self.part_position == PartPosition::Last {
             return Err(ReadError::Damaged);
         }
 
@@ -505,16 +509,16 @@ impl<R: Read> Rows<R> {
         // The last part is sealed differently, and only the end of the input shows which it is.
         let next_length = read_up_to(&mut self.input, 4)?;
         match next_length.len() {
-            0 => self.place = PartPlace::Last,
+            0 => self.part_position = PartPosition::Last,
             4 => self.next_length = Some(next_length),
             _ => return Err(ReadError::Damaged),
         }
 
         self.part = self
             .opener
-            .part(&sealed, self.place)
+            .open_part(&sealed, self.part_position)
             .map_err(|OpenError| ReadError::Damaged)?;
-        self.at = 0;
+        self.offset = 0;
         Ok(())
     }
 }
@@ -541,12 +545,12 @@ mod tests {
     use super::*;
     use crate::memory_store::MemoryStore;
 
-    fn about() -> About {
-        About {
-            at: Timestamp::from_millis(1_795_507_200_820),
-            node: "abcdefgh".to_owned(),
+    fn about() -> BackupMetadata {
+        BackupMetadata {
+            created_at: Timestamp::from_millis(1_795_507_200_820),
+            node_id: "abcdefgh".to_owned(),
             name: "Zoë".to_owned(),
-            kind: KindWord::Vendor,
+            kind: ConfiguredKind::Company,
             carry: Some(false),
             listen: vec![
                 "/ip4/127.0.0.1/tcp/0".to_owned(),
@@ -584,15 +588,15 @@ mod tests {
         let mut writer =
             BackupWriter::begin_with_file(Vec::new(), &about(), &vault, b"the vault", rng).unwrap();
         rows.iter()
-            .try_for_each(|(key, value)| writer.row(key, value))
+            .try_for_each(|(key, value)| writer.write_row(key, value))
             .unwrap();
-        let (file, size_bytes) = writer.end().unwrap();
+        let (file, size_bytes) = writer.finish().unwrap();
         assert_eq!(file.len() as u64, size_bytes);
         Made { phrase, file }
     }
 
     impl Made {
-        fn read(&self, file: &[u8]) -> Result<(About, Vec<u8>, Vec<Row>), ReadError> {
+        fn read(&self, file: &[u8]) -> Result<(BackupMetadata, Vec<u8>, Vec<Row>), ReadError> {
             let OpenBackup {
                 about,
                 vault,
@@ -648,10 +652,10 @@ mod tests {
             .to_vec();
         let gateway = "address = \"127.0.0.1:8400\"\n".to_owned();
         for (kind, announce, gateway) in [
-            (KindWord::Person, Vec::new(), String::new()),
-            (KindWord::Vendor, names, gateway),
+            (ConfiguredKind::Person, Vec::new(), String::new()),
+            (ConfiguredKind::Company, names, gateway),
         ] {
-            let about = About {
+            let about = BackupMetadata {
                 kind,
                 carry: None,
                 listen: Vec::new(),
@@ -664,7 +668,7 @@ mod tests {
             let writer =
                 BackupWriter::begin_with_file(Vec::new(), &about, &vault, b"the vault", rng)
                     .unwrap();
-            let (file, _) = writer.end().unwrap();
+            let (file, _) = writer.finish().unwrap();
             let made = Made { phrase, file };
             assert_eq!(made.read(&made.file).unwrap().0, about);
         }
@@ -682,18 +686,18 @@ mod tests {
                 vault,
                 sealer,
                 part: Zeroizing::default(),
-                rows: 0,
+                row_count: 0,
                 size_bytes: 0,
             };
             writer.push(&version.to_le_bytes()).unwrap();
 
             // Each number is zero, and each name and list is empty.
             writer.push(&vec![0; 34 + 4 * lists]).unwrap();
-            writer.push_long(b"the vault", 9).unwrap();
-            writer.row(b"Ra", b"loose").unwrap();
+            writer.push_length_prefixed(b"the vault", 9).unwrap();
+            writer.write_row(b"Ra", b"loose").unwrap();
             let made = Made {
                 phrase,
-                file: writer.end().unwrap().0,
+                file: writer.finish().unwrap().0,
             };
             assert!(
                 matches!(made.read(&made.file), Err(ReadError::Older)),
@@ -713,11 +717,11 @@ mod tests {
             vault,
             sealer,
             part: Zeroizing::default(),
-            rows: 0,
+            row_count: 0,
             size_bytes: 0,
         };
         writer.push(&(VERSION + 1).to_le_bytes()).unwrap();
-        let (file, _) = writer.end().unwrap();
+        let (file, _) = writer.finish().unwrap();
         let made = Made { phrase, file };
         let refused = made.read(&made.file).unwrap_err();
         assert!(
@@ -729,7 +733,7 @@ mod tests {
     #[test]
     fn what_no_restore_takes_is_not_written() {
         let (vault, _) = Vault::create(Protection::None, &mut rng());
-        let begun = |about: &About, vault_bytes: usize| {
+        let begun = |about: &BackupMetadata, vault_bytes: usize| {
             BackupWriter::begin_with_file(
                 Vec::new(),
                 about,
@@ -740,8 +744,8 @@ mod tests {
             .map(|_| ())
         };
 
-        let named = |node: usize, name: usize| About {
-            node: "n".repeat(node),
+        let named = |node: usize, name: usize| BackupMetadata {
+            node_id: "n".repeat(node),
             name: "n".repeat(name),
             ..about()
         };
@@ -831,7 +835,7 @@ mod tests {
         let mine = made(&[]);
         let other = made(&[]);
         for file in [&b""[..], b"ALLODVLT", b"{\"allod\":1}"] {
-            assert!(matches!(mine.read(file), Err(ReadError::NoBackup)));
+            assert!(matches!(mine.read(file), Err(ReadError::NotABackup)));
         }
         assert!(matches!(
             mine.read(&other.file),
@@ -863,9 +867,9 @@ mod tests {
         let rng = &mut rng();
         let mut writer =
             BackupWriter::begin_with_file(Vec::new(), &about(), &vault, b"the vault", rng).unwrap();
-        writer.push(&[ROW, 1, 7]).unwrap();
+        writer.push(&[ROW_TAG, 1, 7]).unwrap();
         writer.push(&u32::MAX.to_le_bytes()).unwrap();
-        let (file, _) = writer.end().unwrap();
+        let (file, _) = writer.finish().unwrap();
         let made = Made { phrase, file };
         made.is_damaged(&made.file, "four gigabytes");
     }

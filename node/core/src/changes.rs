@@ -17,7 +17,7 @@ use crate::system::locked;
 
 /// How many changed relationships are remembered. Reading more of them one by one takes longer than
 /// reading all at once.
-const KEPT_MAX: usize = 128;
+const RELATIONSHIPS_MAX: usize = 128;
 /// How many changed records are remembered. Reading more of them one by one takes longer than
 /// rebuilding a large index.
 const RECORDS_MAX: usize = 16_384;
@@ -41,7 +41,7 @@ const DELIVERY_TABLES: [Table; 3] = [Table::OwnLogs, Table::Postings, Table::Rec
 /// The relationships and records that changed last.
 #[derive(Default)]
 pub struct Changes {
-    kept: Mutex<ChangeLog>,
+    log: Mutex<ChangeLog>,
     feed: watch::Sender<()>,
     shared: watch::Sender<()>,
     own: watch::Sender<()>,
@@ -50,40 +50,40 @@ pub struct Changes {
 
 #[derive(Default)]
 struct ChangeLog {
-    changed: Recent,
+    changed_relationships: RecentRelationships,
     /// The changed relationships, and also those whose peer was only in contact.
-    touched: Recent,
+    touched_relationships: RecentRelationships,
     /// The revision of the last change to an ask or a relationship. Relationships count because
     /// asks show the peer's name.
-    asks: u64,
+    asks_revision: u64,
     /// The records that changed since the search index was last refreshed, or `None` if unknown.
     records: Option<BTreeSet<RecordChange>>,
 }
 
 /// A bounded history of which relationships changed.
 #[derive(Default)]
-struct Recent {
+struct RecentRelationships {
     revision: u64,
     /// Changes up to this revision are no longer all known.
-    forgotten: u64,
+    evicted_revision: u64,
     /// The relationships with the revision of their last change, oldest first.
     relationships: VecDeque<(u64, RelationshipId)>,
 }
 
-impl Recent {
+impl RecentRelationships {
     fn add(&mut self, id: RelationshipId) {
         self.revision += 1;
         self.relationships.retain(|(_, other)| *other != id);
         self.relationships.push_back((self.revision, id));
-        if self.relationships.len() > KEPT_MAX
+        if self.relationships.len() > RELATIONSHIPS_MAX
             && let Some((revision, _)) = self.relationships.pop_front()
         {
-            self.forgotten = revision;
+            self.evicted_revision = revision;
         }
     }
 
-    fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        let history = self.forgotten..=self.revision;
+    fn changed_since(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        let history = self.evicted_revision..=self.revision;
         let Some(revision) = revision.filter(|revision| history.contains(revision)) else {
             return (self.revision, None);
         };
@@ -100,7 +100,7 @@ impl Recent {
 
 impl Changes {
     /// Records a commit. Call this before any reply or event about the commit is sent.
-    pub fn note(&self, batch: &Batch) {
+    pub fn record_commit(&self, batch: &Batch) {
         self.wake_subscribers(batch);
         self.record_relationships(batch);
     }
@@ -114,7 +114,7 @@ impl Changes {
         }
 
         if writes_to(batch, &OWN_TABLES) || batch.written(Revision::key().as_bytes()).is_some() {
-            self.wake_own();
+            self.wake_own_data();
         } else if writes_to(batch, &DELIVERY_TABLES) {
             self.deliveries.send_replace(());
         }
@@ -125,7 +125,7 @@ impl Changes {
         // entries.
         let has_entries = writes_to(batch, &[Table::Entries]);
         for (key, _) in batch.writes() {
-            let table = Table::of(key);
+            let table = Table::from_key(key);
             let is_change = match table {
                 Some(
                     Table::Relationships
@@ -146,13 +146,13 @@ impl Changes {
                 continue;
             };
 
-            let log = &mut *locked(&self.kept);
-            log.touched.add(id);
+            let log = &mut *locked(&self.log);
+            log.touched_relationships.add(id);
             if is_change {
-                log.changed.add(id);
+                log.changed_relationships.add(id);
             }
             if matches!(table, Some(Table::Asks | Table::Relationships)) {
-                log.asks = log.changed.revision;
+                log.asks_revision = log.changed_relationships.revision;
             }
         }
     }
@@ -160,43 +160,43 @@ impl Changes {
     /// Subscribes to each commit that advances a company's feed or changes one of its systems, and
     /// to the node being locked or unlocked. Subscribe before reading the feed, so that no change
     /// is missed in between.
-    pub fn feed(&self) -> watch::Receiver<()> {
+    pub fn subscribe_feed(&self) -> watch::Receiver<()> {
         self.feed.subscribe()
     }
 
     /// Subscribes to each commit that changes or adopts one of the items that a company's shards
     /// share.
-    pub fn shared(&self) -> watch::Receiver<()> {
+    pub fn subscribe_shared_items(&self) -> watch::Receiver<()> {
         self.shared.subscribe()
     }
 
     /// Subscribes to each commit that may have changed a record, a grant, a relationship or
     /// anything else that a backup at a market should hold, and to the node being unlocked.
-    pub fn own(&self) -> watch::Receiver<()> {
+    pub fn subscribe_own_data(&self) -> watch::Receiver<()> {
         self.own.subscribe()
     }
 
-    /// Like [`Self::own`], but also fires after each commit that may have changed the delivery
-    /// status of a grant or a revocation.
-    pub fn deliveries(&self) -> watch::Receiver<()> {
+    /// Like [`Self::subscribe_own_data`], but also fires after each commit that may have changed
+    /// the delivery status of a grant or a revocation.
+    pub fn subscribe_deliveries(&self) -> watch::Receiver<()> {
         self.deliveries.subscribe()
     }
 
-    /// Wakes the subscribers of [`Self::own`] and [`Self::deliveries`].
-    pub fn wake_own(&self) {
+    /// Wakes the subscribers of [`Self::subscribe_own_data`] and [`Self::subscribe_deliveries`].
+    pub fn wake_own_data(&self) {
         self.own.send_replace(());
         self.deliveries.send_replace(());
     }
 
-    /// Wakes the subscribers of [`Self::feed`].
+    /// Wakes the subscribers of [`Self::subscribe_feed`].
     pub fn wake_feed(&self) {
         self.feed.send_replace(());
     }
 
     /// Adds the records that a commit changed. Call this before any reply or event about the commit
     /// is sent.
-    pub fn note_records(&self, changed: Vec<RecordChange>) {
-        let records = &mut locked(&self.kept).records;
+    pub fn add_record_changes(&self, changed: Vec<RecordChange>) {
+        let records = &mut locked(&self.log).records;
         if let Some(known) = records {
             known.extend(changed);
         }
@@ -204,38 +204,42 @@ impl Changes {
     }
 
     /// Drops the changes of records, since they hold paths in the clear.
-    pub fn forget_records(&self) {
-        locked(&self.kept).records = None;
+    pub fn clear_record_changes(&self) {
+        locked(&self.log).records = None;
     }
 
     /// Takes the changes of records since the last call. `None` means that any record may have
     /// changed.
-    pub fn take_records(&self) -> Option<BTreeSet<RecordChange>> {
-        locked(&self.kept).records.replace(BTreeSet::new())
+    pub fn take_record_changes(&self) -> Option<BTreeSet<RecordChange>> {
+        locked(&self.log).records.replace(BTreeSet::new())
     }
 
     /// A number that changes whenever the list of open asks may have changed.
-    pub fn asks(&self) -> u64 {
-        locked(&self.kept).asks
+    pub fn asks_revision(&self) -> u64 {
+        locked(&self.log).asks_revision
     }
 
     /// Returns the current revision, and the relationships that changed after `revision`. If that
     /// list is `None`, the caller must reload everything.
-    pub fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        locked(&self.kept).changed.after(revision)
+    pub fn changed_since(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        locked(&self.log)
+            .changed_relationships
+            .changed_since(revision)
     }
 
-    /// Like [`Changes::after`], but also lists the relationships whose peer was only in contact. It
-    /// counts revisions separately.
-    pub fn touched_after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        locked(&self.kept).touched.after(revision)
+    /// Like [`Changes::changed_since`], but also lists the relationships whose peer was only in
+    /// contact. It counts revisions separately.
+    pub fn touched_since(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        locked(&self.log)
+            .touched_relationships
+            .changed_since(revision)
     }
 }
 
 fn writes_to(batch: &Batch, tables: &[Table]) -> bool {
     batch
         .writes()
-        .filter_map(|(key, _)| Table::of(key))
+        .filter_map(|(key, _)| Table::from_key(key))
         .any(|table| tables.contains(&table))
 }
 
@@ -245,15 +249,18 @@ mod tests {
 
     #[test]
     fn a_client_learns_every_change_or_that_it_must_read_everything() {
-        let mut changes = Recent::default();
+        let mut changes = RecentRelationships::default();
         let id = |number| RelationshipId::from_bytes([number; 16]);
         [1, 2, 1]
             .into_iter()
             .for_each(|number| changes.add(id(number)));
-        assert_eq!(changes.after(Some(2)), (3, Some(vec![id(1)])));
+        assert_eq!(changes.changed_since(Some(2)), (3, Some(vec![id(1)])));
         (3..=129).for_each(|number| changes.add(id(number)));
-        assert_eq!(changes.after(Some(1)).1, None);
-        assert_eq!(changes.after(Some(2)).1.unwrap().len(), KEPT_MAX);
+        assert_eq!(changes.changed_since(Some(1)).1, None);
+        assert_eq!(
+            changes.changed_since(Some(2)).1.unwrap().len(),
+            RELATIONSHIPS_MAX
+        );
     }
 
     #[test]
@@ -267,9 +274,12 @@ mod tests {
                 .to_vec(),
             Vec::new(),
         );
-        changes.note(&batch);
+        changes.record_commit(&batch);
         assert_eq!(
-            [changes.after(Some(0)).1, changes.touched_after(Some(0)).1],
+            [
+                changes.changed_since(Some(0)).1,
+                changes.touched_since(Some(0)).1
+            ],
             [Some(vec![]), Some(vec![id])]
         );
     }
@@ -279,15 +289,15 @@ mod tests {
         let changes = Changes::default();
         let note = |count| {
             let change = |number| RecordChange::Record(format!("note/{number}").parse().unwrap());
-            changes.note_records((0..count).map(change).collect());
+            changes.add_record_changes((0..count).map(change).collect());
         };
-        assert_eq!(changes.take_records(), None);
+        assert_eq!(changes.take_record_changes(), None);
 
         note(RECORDS_MAX);
-        assert_eq!(changes.take_records().unwrap().len(), RECORDS_MAX);
+        assert_eq!(changes.take_record_changes().unwrap().len(), RECORDS_MAX);
         note(RECORDS_MAX + 1);
         note(1);
-        assert_eq!(changes.take_records(), None);
-        assert_eq!(changes.take_records(), Some(BTreeSet::new()));
+        assert_eq!(changes.take_record_changes(), None);
+        assert_eq!(changes.take_record_changes(), Some(BTreeSet::new()));
     }
 }

@@ -93,10 +93,10 @@ impl Uncommitted {
         for writes in std::iter::once(self.writes).chain(self.overflow) {
             if !writes.is_empty() {
                 write(&writes).await?;
-                changes.note(&writes);
+                changes.record_commit(&writes);
             }
         }
-        changes.note_records(self.changed);
+        changes.add_record_changes(self.changed);
         Ok(self.effects)
     }
 }

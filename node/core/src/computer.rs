@@ -8,9 +8,9 @@ pub mod web;
 
 use std::time::Duration;
 
-use allod_platform::{file::shown, home::HomeError};
+use allod_platform::{file::display_path, home::HomeError};
 
-use self::connection::Agents;
+use self::connection::AgentPool;
 use crate::{
     failure::{Failure, NodeRefusal},
     http_client::{Connection, Reach, Route, WebError},
@@ -43,7 +43,7 @@ impl Environment for Computer {
         timeout: Duration,
         reach: Reach,
     ) -> BoxFuture<'a, Result<Vec<u8>, WebError>> {
-        Box::pin(web::get_via(
+        Box::pin(web::get_with_redirect_origins(
             url,
             redirect_origins,
             max_bytes,
@@ -53,7 +53,7 @@ impl Environment for Computer {
     }
 
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {
-        Some(Box::new(Agents::new(route)?))
+        Some(Box::new(AgentPool::new(route)?))
     }
 }
 
@@ -61,22 +61,24 @@ impl Environment for Computer {
 pub async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
-    COMPUTER.blocking(work).await
+    COMPUTER.run_blocking(work).await
 }
 
 impl From<HomeError> for Failure {
     fn from(error: HomeError) -> Self {
         match error {
-            HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(&dir) },
+            HomeError::Missing { dir } => NodeRefusal::NoHome {
+                home: display_path(&dir),
+            },
             HomeError::OpenToOthers { path, access } => NodeRefusal::HomeOpenToOthers {
-                path: shown(&path),
+                path: display_path(&path),
                 mode: access,
             },
             HomeError::InUse { process } => NodeRefusal::AlreadyRunning {
                 process: process.map_or_else(|| "?".to_owned(), |process| process.to_string()),
             },
-            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother {
-                home: shown(&dir),
+            HomeError::OwnedByAnother { dir, owner } => NodeRefusal::HomeOfAnother {
+                home: display_path(&dir),
                 owner: owner.0,
             },
             HomeError::NotADirectory { dir } => return Self::io(&dir, &"it is not a directory"),

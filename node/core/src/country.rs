@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use serde::Deserialize;
 
 /// Countries that the list names often, and whose law Allod does not know.
-const OTHERS: [(&str, &[&str]); 4] = [
+const OTHER_COUNTRIES: [(&str, &[&str]); 4] = [
     (
         "us",
         &["california", "californie", "united states of america"],
@@ -31,11 +31,11 @@ static COUNTRIES: LazyLock<Countries> = LazyLock::new(|| {
 });
 
 /// The code of a country that is written as a name or as a code, if Allod knows it.
-pub fn code(name_or_code: &str) -> Option<&'static str> {
+pub fn find_code(name_or_code: &str) -> Option<&'static str> {
     let lowercase = name_or_code.trim().to_lowercase();
     let name = lowercase.trim_start_matches("the ");
 
-    for (code, names) in OTHERS {
+    for (code, names) in OTHER_COUNTRIES {
         if code == name || names.contains(&name) {
             return Some(code);
         }

@@ -12,25 +12,26 @@ use allod_platform::disk;
 use allod_protocol::step::event::Event;
 
 use crate::limits::{
-    FULL_BELOW_BYTES, RESERVE_MAX_BYTES, ROOM_KEPT_MAX_BYTES, ROOM_KEPT_MIN_BYTES, ROOM_KEPT_SHARE,
+    FULL_BELOW_BYTES, OWNER_RESERVE_DIVISOR, OWNER_RESERVE_MAX_BYTES, OWNER_RESERVE_MIN_BYTES,
+    RESERVE_MAX_BYTES,
 };
 
 /// The size and free space of the disk that holds a home.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Space {
+pub struct DiskSpace {
     /// The space that is available to this process.
     pub free_bytes: u64,
-    pub whole_bytes: u64,
+    pub total_bytes: u64,
 }
 
-impl Space {
+impl DiskSpace {
     /// Measures the disk that holds this directory. Returns `None` if the system call fails.
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
-    pub fn under(dir: &Path) -> Option<Self> {
+    pub fn measure(dir: &Path) -> Option<Self> {
         disk::free_and_whole_bytes(dir).map(|(free_bytes, whole_bytes)| Self {
             free_bytes,
-            whole_bytes,
+            total_bytes: whole_bytes,
         })
     }
 
@@ -39,13 +40,13 @@ impl Space {
     /// there only the write can fail.
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
-    pub fn fits(directory: &Path, size_bytes: u64, home: &Path) -> bool {
-        let Some(space) = Self::under(directory).filter(|space| space.whole_bytes > 0) else {
+    pub fn has_room_for(directory: &Path, size_bytes: u64, home: &Path) -> bool {
+        let Some(space) = Self::measure(directory).filter(|space| space.total_bytes > 0) else {
             return true;
         };
 
-        let reserved_bytes = if disk::is_same(directory, home) {
-            space.kept_bytes()
+        let reserved_bytes = if disk::is_same_disk(directory, home) {
+            space.owner_reserve_bytes()
         } else {
             0
         };
@@ -54,74 +55,74 @@ impl Space {
 
     /// The free space that peers must leave to the owner, or 0 if the file system reports no size.
     #[must_use]
-    pub fn kept_bytes(self) -> u64 {
-        let share = self.whole_bytes / ROOM_KEPT_SHARE;
+    pub fn owner_reserve_bytes(self) -> u64 {
+        let share = self.total_bytes / OWNER_RESERVE_DIVISOR;
         if share == 0 {
             0
         } else {
-            share.clamp(ROOM_KEPT_MIN_BYTES, ROOM_KEPT_MAX_BYTES)
+            share.clamp(OWNER_RESERVE_MIN_BYTES, OWNER_RESERVE_MAX_BYTES)
         }
     }
 
-    /// Whether less than [`Self::kept_bytes`] is free.
+    /// Whether less than [`Self::owner_reserve_bytes`] is free.
     #[must_use]
-    pub fn is_short(self) -> bool {
-        self.free_bytes < self.kept_bytes()
+    pub fn is_low(self) -> bool {
+        self.free_bytes < self.owner_reserve_bytes()
     }
 
     /// Whether so little is free that nothing new is saved.
     #[must_use]
     pub fn is_full(self) -> bool {
-        self.free_bytes < FULL_BELOW_BYTES.min(self.whole_bytes / 8)
+        self.free_bytes < FULL_BELOW_BYTES.min(self.total_bytes / 8)
     }
 
     /// The size of a complete reserve file on this disk.
     #[must_use]
-    pub fn reserve_bytes(self) -> u64 {
-        RESERVE_MAX_BYTES.min(self.whole_bytes / 4)
+    pub fn reserve_file_bytes(self) -> u64 {
+        RESERVE_MAX_BYTES.min(self.total_bytes / 4)
     }
 }
 
 /// Tracks whether the engine knows that the disk is nearly full, or full.
 pub struct DiskWatch {
-    look: Box<dyn Fn() -> Option<Space> + Send>,
+    measure: Box<dyn Fn() -> Option<DiskSpace> + Send>,
     /// The state that was last reported to the engine.
-    is_short: bool,
+    is_low: bool,
     is_full: bool,
 }
 
 impl DiskWatch {
     /// Measures the disk with `measure`. Unknown space counts as enough.
     #[must_use]
-    pub fn new(measure: impl Fn() -> Option<Space> + Send + 'static) -> Self {
+    pub fn new(measure: impl Fn() -> Option<DiskSpace> + Send + 'static) -> Self {
         Self {
-            look: Box::new(measure),
-            is_short: false,
+            measure: Box::new(measure),
+            is_low: false,
             is_full: false,
         }
     }
 
     /// Resets the state for a new engine, which assumes that there is enough space.
-    pub fn begin(&mut self) {
-        self.is_short = false;
+    pub fn reset(&mut self) {
+        self.is_low = false;
         self.is_full = false;
     }
 
     /// Whether a shortage was reported. The disk must then be polled even while the node is idle.
     #[must_use]
-    pub fn is_short(&self) -> bool {
-        self.is_short
+    pub fn is_low(&self) -> bool {
+        self.is_low
     }
 
     /// Measures the disk, and returns an event for each state that has changed.
-    pub fn news(&mut self) -> Vec<Event> {
-        let space = (self.look)();
-        let is_short = space.is_some_and(Space::is_short);
-        let is_full = space.is_some_and(Space::is_full);
+    pub fn poll(&mut self) -> Vec<Event> {
+        let space = (self.measure)();
+        let is_short = space.is_some_and(DiskSpace::is_low);
+        let is_full = space.is_some_and(DiskSpace::is_full);
         let free_bytes = space.map_or(0, |space| space.free_bytes);
 
         let mut events = Vec::new();
-        if is_short != std::mem::replace(&mut self.is_short, is_short) {
+        if is_short != std::mem::replace(&mut self.is_low, is_short) {
             if is_short {
                 tracing::warn!(
                     free_bytes,
@@ -130,7 +131,7 @@ impl DiskWatch {
             } else {
                 tracing::info!(free_bytes, "the disk has room again");
             }
-            events.push(Event::Room { is_short });
+            events.push(Event::DiskLow { is_low: is_short });
         }
 
         if is_full != std::mem::replace(&mut self.is_full, is_full) {
@@ -140,7 +141,7 @@ impl DiskWatch {
                     "the disk is full: nothing new is saved, and the reserve is for taking back"
                 );
             }
-            events.push(Event::Full { is_full });
+            events.push(Event::DiskFull { is_full });
         }
         events
     }
@@ -157,16 +158,22 @@ mod tests {
 
     #[test]
     fn a_twentieth_of_the_disk_is_kept_within_bounds() {
-        let space = |free_bytes, whole_bytes| Space {
+        let space = |free_bytes, whole_bytes| DiskSpace {
             free_bytes,
-            whole_bytes,
+            total_bytes: whole_bytes,
         };
-        assert_eq!(space(0, 4 << 20).kept_bytes(), ROOM_KEPT_MIN_BYTES);
-        assert_eq!(space(0, 2 << 30).kept_bytes(), (2 << 30) / 20);
-        assert_eq!(space(0, 1 << 40).kept_bytes(), ROOM_KEPT_MAX_BYTES);
-        assert!(!space(ROOM_KEPT_MAX_BYTES, 1 << 40).is_short());
-        assert!(space(ROOM_KEPT_MAX_BYTES - 1, 1 << 40).is_short());
-        assert!(!space(0, 0).is_short(), "a file system that tells no size");
+        assert_eq!(
+            space(0, 4 << 20).owner_reserve_bytes(),
+            OWNER_RESERVE_MIN_BYTES
+        );
+        assert_eq!(space(0, 2 << 30).owner_reserve_bytes(), (2 << 30) / 20);
+        assert_eq!(
+            space(0, 1 << 40).owner_reserve_bytes(),
+            OWNER_RESERVE_MAX_BYTES
+        );
+        assert!(!space(OWNER_RESERVE_MAX_BYTES, 1 << 40).is_low());
+        assert!(space(OWNER_RESERVE_MAX_BYTES - 1, 1 << 40).is_low());
+        assert!(!space(0, 0).is_low(), "a file system that tells no size");
     }
 
     #[test]
@@ -174,44 +181,44 @@ mod tests {
         let free = Arc::new(AtomicU64::new(1 << 39));
         let seen = Arc::clone(&free);
         let look = move || {
-            Some(Space {
+            Some(DiskSpace {
                 free_bytes: seen.load(Relaxed),
-                whole_bytes: 1 << 40,
+                total_bytes: 1 << 40,
             })
         };
         let mut room = DiskWatch::new(look);
         let told = |room: &mut DiskWatch, free_bytes| {
             free.store(free_bytes, Relaxed);
-            format!("{:?}", room.news())
+            format!("{:?}", room.poll())
         };
         assert_eq!(told(&mut room, 1 << 39), "[]");
         assert_eq!(
             told(&mut room, FULL_BELOW_BYTES),
-            "[Room { is_short: true }]"
+            "[DiskLow { is_low: true }]"
         );
         assert_eq!(
             told(&mut room, FULL_BELOW_BYTES - 1),
-            "[Full { is_full: true }]"
+            "[DiskFull { is_full: true }]"
         );
         assert_eq!(told(&mut room, 1), "[]");
 
-        room.begin();
+        room.reset();
         assert_eq!(
             told(&mut room, 1),
-            "[Room { is_short: true }, Full { is_full: true }]"
+            "[DiskLow { is_low: true }, DiskFull { is_full: true }]"
         );
         assert_eq!(
             told(&mut room, 1 << 39),
-            "[Room { is_short: false }, Full { is_full: false }]"
+            "[DiskLow { is_low: false }, DiskFull { is_full: false }]"
         );
-        assert!(!room.is_short());
+        assert!(!room.is_low());
     }
 
     #[test]
     fn the_space_under_a_directory_is_told() {
         let outside = std::env::temp_dir();
-        let space = Space::under(&outside).unwrap();
-        assert!(space.whole_bytes > space.free_bytes && space.free_bytes > 0);
-        assert_eq!(Space::under(&outside.join("allod-nowhere")), None);
+        let space = DiskSpace::measure(&outside).unwrap();
+        assert!(space.total_bytes > space.free_bytes && space.free_bytes > 0);
+        assert_eq!(DiskSpace::measure(&outside.join("allod-nowhere")), None);
     }
 }

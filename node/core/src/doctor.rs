@@ -16,7 +16,7 @@ pub struct Check {
 
 impl Check {
     /// A check that passed.
-    pub fn ok(name: &'static str, id: &'static str) -> Self {
+    pub fn passed(name: &'static str, id: &'static str) -> Self {
         Self {
             name,
             ok: true,
@@ -26,7 +26,7 @@ impl Check {
     }
 
     /// A check that found a problem.
-    pub fn bad(name: &'static str, id: &'static str) -> Self {
+    pub fn problem(name: &'static str, id: &'static str) -> Self {
         Self {
             name,
             ok: false,
@@ -37,35 +37,35 @@ impl Check {
 
     /// The result of verifying this many entries of the logs. `gaps` are the message ids of what
     /// was found.
-    pub fn of_logs(entries: u64, gaps: &[&str]) -> Self {
+    pub fn from_log_verification(entries: u64, gaps: &[&str]) -> Self {
         let damaged = gaps
             .iter()
             .filter(|id| **id != VerifiedView::OLDER_COPY)
             .count() as u64;
 
         if gaps.is_empty() {
-            Self::ok("logs", "doctor-logs-ok").number("entries", entries)
+            Self::passed("logs", "doctor-logs-ok").with_number("entries", entries)
         } else if damaged == 0 {
-            Self::bad("logs", "doctor-logs-older").number("entries", entries)
+            Self::problem("logs", "doctor-logs-older").with_number("entries", entries)
         } else {
-            Self::bad("logs", "doctor-logs-gaps")
-                .number("entries", entries)
-                .number("gaps", damaged)
+            Self::problem("logs", "doctor-logs-gaps")
+                .with_number("entries", entries)
+                .with_number("gaps", damaged)
         }
     }
 
-    pub fn text(mut self, name: &'static str, text: impl Into<String>) -> Self {
+    pub fn with_text(mut self, name: &'static str, text: impl Into<String>) -> Self {
         self.facts.push((name, Fact::Text(text.into())));
         self
     }
 
-    pub fn number(mut self, name: &'static str, number: u64) -> Self {
+    pub fn with_number(mut self, name: &'static str, number: u64) -> Self {
         self.facts.push((name, Fact::Number(number)));
         self
     }
 
     /// A check that could not run because of this failure.
-    pub fn failed(name: &'static str, Failure { id, facts, .. }: Failure) -> Self {
+    pub fn from_failure(name: &'static str, Failure { id, facts, .. }: Failure) -> Self {
         Self {
             name,
             ok: false,
@@ -82,16 +82,17 @@ mod tests {
     #[test]
     fn an_older_copy_is_no_gap_and_hides_none() {
         assert_eq!(
-            Check::of_logs(5, &[VerifiedView::OLDER_COPY]).id,
+            Check::from_log_verification(5, &[VerifiedView::OLDER_COPY]).id,
             "doctor-logs-older"
         );
 
-        let damaged = Check::of_logs(5, &[VerifiedView::OLDER_COPY, "verify-missing"]);
+        let damaged =
+            Check::from_log_verification(5, &[VerifiedView::OLDER_COPY, "verify-missing"]);
         assert_eq!(
             damaged,
-            Check::bad("logs", "doctor-logs-gaps")
-                .number("entries", 5)
-                .number("gaps", 1)
+            Check::problem("logs", "doctor-logs-gaps")
+                .with_number("entries", 5)
+                .with_number("gaps", 1)
         );
     }
 }

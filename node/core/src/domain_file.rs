@@ -8,7 +8,7 @@ use allod_protocol::{
         limits::ADDRESSES_MAX,
         market::{BoxAddress, BoxName, MarketUrl},
     },
-    peer::domain::{Claim, Found, Listed, usable},
+    peer::domain::{CheckResult, DomainClaim, ListedAddresses, usable_addresses},
     sharing::grant::hex,
 };
 use serde::Serialize;
@@ -21,7 +21,7 @@ use crate::{
 };
 
 const FILE_MAX_BYTES: usize = 16 * 1_024;
-const ANSWER_WITHIN: Duration = Duration::from_secs(10);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(10);
 
 #[derive(Serialize)]
 struct DomainFile<'l> {
@@ -46,49 +46,57 @@ struct ListedBox {
 
 /// Formats a key as it appears in a domain's file.
 #[must_use]
-pub fn key_text(key: &[u8; 32]) -> String {
+pub fn format_key(key: &[u8; 32]) -> String {
     format!("ed25519:{}", hex(key))
 }
 
 /// The URL of the file.
 #[must_use]
-pub fn url(claim: &Claim) -> String {
-    url_of(&claim.domain)
+pub fn url(claim: &DomainClaim) -> String {
+    url_for_domain(&claim.domain)
 }
 
-fn url_of(domain: &str) -> String {
+fn url_for_domain(domain: &str) -> String {
     format!("https://{domain}/.well-known/allod.json")
 }
 
 /// Fetches the domain's file. Returns whether it names the key, and the addresses that it lists.
-pub async fn fetch(environment: &dyn Environment, claim: &Claim) -> (Found, Listed) {
-    let (found, listed, _) = fetch_all(environment, claim).await;
+pub async fn fetch(
+    environment: &dyn Environment,
+    claim: &DomainClaim,
+) -> (CheckResult, ListedAddresses) {
+    let (found, listed, _) = fetch_with_restores(environment, claim).await;
     (found, listed)
 }
 
-/// Like [`fetch`], with the keys of the restores that the file names, in the form of [`key_text`].
-pub async fn fetch_all(
+/// Like [`fetch`], with the keys of the restores that the file names, in the form of
+/// [`format_key`].
+pub async fn fetch_with_restores(
     environment: &dyn Environment,
-    claim: &Claim,
-) -> (Found, Listed, Vec<String>) {
-    let Some(file) = read(environment, &claim.domain).await else {
-        return (Found::NoAnswer, Listed::default(), Vec::new());
+    claim: &DomainClaim,
+) -> (CheckResult, ListedAddresses, Vec<String>) {
+    let Some(file) = fetch_file(environment, &claim.domain).await else {
+        return (
+            CheckResult::NoAnswer,
+            ListedAddresses::default(),
+            Vec::new(),
+        );
     };
-    let keys = keys_in(&file);
+    let keys = parse_keys(&file);
     (
-        found(Some(&keys), &claim.key),
-        listed_in(&file),
-        restores_in(&file),
+        find_key(Some(&keys), &claim.key),
+        parse_listed(&file),
+        parse_restores(&file),
     )
 }
 
 /// Fetches the keys of the restores that a domain's file names. There are none if the domain does
 /// not answer.
 pub async fn fetch_restores(environment: &dyn Environment, domain: &str) -> Vec<[u8; 32]> {
-    let Some(file) = read(environment, domain).await else {
+    let Some(file) = fetch_file(environment, domain).await else {
         return Vec::new();
     };
-    restores_in(&file)
+    parse_restores(&file)
         .iter()
         .filter_map(|key| from_hex(key.strip_prefix("ed25519:")?))
         .collect()
@@ -99,8 +107,12 @@ pub async fn fetch_restores(environment: &dyn Environment, domain: &str) -> Vec<
 /// A file that is too large would deny the claim. So the shards of a very large company get fewer
 /// addresses each, and the last ones none.
 #[must_use]
-pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (String, Listed) {
-    let restores: Vec<String> = restores.iter().map(key_text).collect();
+pub fn render(
+    key: &[u8; 32],
+    restores: &[[u8; 32]],
+    mut listed: ListedAddresses,
+) -> (String, ListedAddresses) {
+    let restores: Vec<String> = restores.iter().map(format_key).collect();
     let mut addresses_per_shard = ADDRESSES_MAX;
 
     loop {
@@ -121,14 +133,14 @@ pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (Stri
     }
 }
 
-fn to_json(key: &[u8; 32], restores: &[String], listed: &Listed) -> String {
+fn to_json(key: &[u8; 32], restores: &[String], listed: &ListedAddresses) -> String {
     let listed_box = |address: &BoxAddress| ListedBox {
         market: address.market.to_string(),
         name: hex(&address.name.0),
     };
     let file = DomainFile {
         format: 1,
-        keys: [key_text(key)],
+        keys: [format_key(key)],
         restores,
         addresses: &listed.addresses,
         shards: &listed.shards,
@@ -139,7 +151,7 @@ fn to_json(key: &[u8; 32], restores: &[String], listed: &Listed) -> String {
 
 /// Whether a published file lists all the addresses and mailboxes of `required`.
 #[must_use]
-pub fn covers(published: &Listed, required: &Listed) -> bool {
+pub fn covers(published: &ListedAddresses, required: &ListedAddresses) -> bool {
     let has_mailboxes = required
         .counter
         .iter()
@@ -152,39 +164,43 @@ pub fn covers(published: &Listed, required: &Listed) -> bool {
 }
 
 fn has_all_addresses(published: &[String], required: &[String]) -> bool {
-    let published = usable(published);
+    let published = usable_addresses(published);
     required.iter().all(|address| published.contains(address))
 }
 
-/// Fetches the keys that a domain names, in the form of [`key_text`]. `None` if it did not answer.
-pub async fn keys(environment: &dyn Environment, domain: &str) -> Option<Vec<String>> {
-    read(environment, domain).await.as_ref().map(keys_in)
+/// Fetches the keys that a domain names, in the form of [`format_key`]. `None` if it did not
+/// answer.
+pub async fn fetch_keys(environment: &dyn Environment, domain: &str) -> Option<Vec<String>> {
+    fetch_file(environment, domain)
+        .await
+        .as_ref()
+        .map(parse_keys)
 }
 
-/// What a result of [`keys`] says about one key.
+/// What a result of [`fetch_keys`] says about one key.
 #[must_use]
-pub fn found(keys: Option<&[String]>, key: &[u8; 32]) -> Found {
+pub fn find_key(keys: Option<&[String]>, key: &[u8; 32]) -> CheckResult {
     match keys {
-        None => Found::NoAnswer,
-        Some(keys) if keys.contains(&key_text(key)) => Found::Named,
-        Some(_) => Found::NotNamed,
+        None => CheckResult::NoAnswer,
+        Some(keys) if keys.contains(&format_key(key)) => CheckResult::Named,
+        Some(_) => CheckResult::NotNamed,
     }
 }
 
 /// Fetches the file. It is null if the domain answers that it has none, and `None` if the domain
 /// does not answer.
-async fn read(environment: &dyn Environment, domain: &str) -> Option<Value> {
+async fn fetch_file(environment: &dyn Environment, domain: &str) -> Option<Value> {
     // These names are never public, and should not reach a name server (RFC 6761).
     if domain.ends_with(".localhost") {
         return None;
     }
 
-    let url = url_of(domain);
+    let url = url_for_domain(domain);
     let request = environment.fetch(
         &url,
         &[],
         FILE_MAX_BYTES as u64,
-        ANSWER_WITHIN,
+        FETCH_TIMEOUT,
         Reach::PublicOnly,
     );
     match request.await {
@@ -196,44 +212,44 @@ async fn read(environment: &dyn Environment, domain: &str) -> Option<Value> {
     }
 }
 
-fn keys_in(file: &Value) -> Vec<String> {
+fn parse_keys(file: &Value) -> Vec<String> {
     if file["format"] == 1 {
-        texts(&file["keys"])
+        parse_strings(&file["keys"])
     } else {
         Vec::new()
     }
 }
 
 /// The keys of restores are listed apart from `keys`, whose secret halves are in every backup.
-fn restores_in(file: &Value) -> Vec<String> {
+fn parse_restores(file: &Value) -> Vec<String> {
     if file["format"] == 1 {
-        texts(&file["restores"])
+        parse_strings(&file["restores"])
     } else {
         Vec::new()
     }
 }
 
-fn listed_in(file: &Value) -> Listed {
+fn parse_listed(file: &Value) -> ListedAddresses {
     let shards = file["shards"]
         .as_array()
         .into_iter()
         .flatten()
-        .map(texts)
+        .map(parse_strings)
         .collect();
     let counter = file["markets"]
         .as_array()
         .into_iter()
         .flatten()
-        .filter_map(box_in)
+        .filter_map(parse_box_address)
         .collect();
-    Listed {
-        addresses: texts(&file["addresses"]),
+    ListedAddresses {
+        addresses: parse_strings(&file["addresses"]),
         shards,
         counter,
     }
 }
 
-fn box_in(item: &Value) -> Option<BoxAddress> {
+fn parse_box_address(item: &Value) -> Option<BoxAddress> {
     let market = MarketUrl::parse(item["market"].as_str()?)?;
     Some(BoxAddress {
         market,
@@ -241,7 +257,7 @@ fn box_in(item: &Value) -> Option<BoxAddress> {
     })
 }
 
-fn texts(list: &Value) -> Vec<String> {
+fn parse_strings(list: &Value) -> Vec<String> {
     list.as_array()
         .into_iter()
         .flatten()
@@ -259,19 +275,19 @@ mod tests {
     #[test]
     fn the_domains_own_key_is_never_read_as_that_of_a_restore() {
         let addresses = vec![format!("/dns/{}.example/tcp/1", "a".repeat(230)); ADDRESSES_MAX];
-        let listed = Listed {
+        let listed = ListedAddresses {
             shards: vec![addresses.clone(); 256],
             addresses,
             counter: Vec::new(),
         };
-        let (text, _) = write(&[7; 32], &[[8; 32]; RESTORE_KEYS_MAX], listed);
+        let (text, _) = render(&[7; 32], &[[8; 32]; RESTORE_KEYS_MAX], listed);
         assert!(text.len() < FILE_MAX_BYTES);
 
         let file = serde_json::from_str(&text).unwrap();
-        assert_eq!(keys_in(&file), [key_text(&[7; 32])]);
+        assert_eq!(parse_keys(&file), [format_key(&[7; 32])]);
         assert_eq!(
-            restores_in(&file),
-            vec![key_text(&[8; 32]); RESTORE_KEYS_MAX]
+            parse_restores(&file),
+            vec![format_key(&[8; 32]); RESTORE_KEYS_MAX]
         );
     }
 
@@ -281,14 +297,14 @@ mod tests {
             let address = |port| format!("/dns/{}.example/tcp/{port}", "a".repeat(host_bytes));
             let shards =
                 Vec::from_iter((1..=256).map(|shard| vec![address(shard), address(shard + 1_000)]));
-            let all = Listed {
+            let all = ListedAddresses {
                 shards,
-                ..Listed::default()
+                ..ListedAddresses::default()
             };
-            let (text, listed) = write(&[7; 32], &[], all.clone());
+            let (text, listed) = render(&[7; 32], &[], all.clone());
             assert!(text.len() < FILE_MAX_BYTES && kept.contains(&listed.shards.len()));
 
-            let read = listed_in(&serde_json::from_str(&text).unwrap());
+            let read = parse_listed(&serde_json::from_str(&text).unwrap());
             assert!(covers(&read, &listed) && !covers(&read, &all));
             assert_eq!(read.shards[99], [address(100)]);
         }

@@ -1,28 +1,28 @@
 //! A buffer of recent events, and the watchers that follow it.
 //!
-//! The last [`RING_MAX`] events are retained, so a watcher can resume after the last id that it
-//! received. If that id is from an earlier process or has left the buffer, the watcher gets the
-//! event `missed` and then all retained events. Events never contain values.
+//! The last [`EVENTS_RETAINED_MAX`] events are retained, so a watcher can resume after the last id
+//! that it received. If that id is from an earlier process or has left the buffer, the watcher gets
+//! the event `missed` and then all retained events. Events never contain values.
 
 use std::{
     collections::VecDeque,
     sync::{Arc, Mutex},
 };
 
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use allod_protocol::step::command::WatchEvent;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use tokio::sync::{OwnedSemaphorePermit, watch};
 
-use super::limits::RING_MAX;
+use super::limits::EVENTS_RETAINED_MAX;
 use crate::system::locked;
 
 /// A ring buffer of recent events.
 pub struct EventBuffer {
     /// A prefix that distinguishes this process's event ids from earlier ones.
-    run: String,
-    kept: Mutex<RecentEvents>,
+    run_id: String,
+    recent: Mutex<RecentEvents>,
     /// The number of the newest event.
     newest: watch::Sender<u64>,
     /// Which relationships and records changed, including the changes that cause no event.
@@ -52,7 +52,7 @@ pub struct EventJson {
 
 /// Serialises an event. This happens only on demand, since an import causes many events that nobody
 /// reads.
-fn json_of(event: &WatchEvent) -> serde_json::Value {
+fn event_to_json(event: &WatchEvent) -> serde_json::Value {
     let WatchEvent {
         at,
         event,
@@ -66,7 +66,7 @@ fn json_of(event: &WatchEvent) -> serde_json::Value {
 
     let event = EventJson {
         event: event.into(),
-        at: known_time(at),
+        at: format_sortable(at),
         peer,
         grant,
         ask,
@@ -87,8 +87,8 @@ impl EventBuffer {
     #[must_use]
     pub fn new(run_id: String) -> Self {
         Self {
-            run: run_id,
-            kept: Mutex::default(),
+            run_id,
+            recent: Mutex::default(),
             newest: watch::Sender::new(0),
             changes: Default::default(),
         }
@@ -96,9 +96,9 @@ impl EventBuffer {
 
     /// Appends events, and wakes the watchers once.
     pub fn push(&self, events: impl IntoIterator<Item = WatchEvent>) {
-        let mut recent = locked(&self.kept);
+        let mut recent = locked(&self.recent);
         for event in events {
-            if recent.events.len() == RING_MAX {
+            if recent.events.len() == EVENTS_RETAINED_MAX {
                 recent.events.pop_front();
                 recent.dropped += 1;
             }
@@ -112,24 +112,24 @@ impl EventBuffer {
 
     /// Drops all events. A watcher that had not seen them gets `missed`.
     pub fn clear(&self) {
-        let mut recent = locked(&self.kept);
+        let mut recent = locked(&self.recent);
         recent.dropped += recent.events.len() as u64;
         recent.events.clear();
     }
 
     /// The number of the newest event, or 0 if there has been none.
     #[must_use]
-    pub fn newest(&self) -> u64 {
+    pub fn newest_number(&self) -> u64 {
         *self.newest.borrow()
     }
 
     /// Waits for the first event with this name after number `after`, and returns it with its
     /// number.
-    pub async fn next_of(&self, event: &str, mut after: u64) -> (u64, Arc<WatchEvent>) {
+    pub async fn wait_for(&self, event: &str, mut after: u64) -> (u64, Arc<WatchEvent>) {
         let mut newest = self.newest.subscribe();
         loop {
             newest.mark_unchanged();
-            match self.next(after) {
+            match self.event_after(after) {
                 Ok(Some((number, found))) if found.event == event => return (number, found),
                 Ok(Some((number, _))) => after = number,
                 Err(missed) => after = missed.resume_after,
@@ -140,23 +140,23 @@ impl EventBuffer {
     }
 
     /// The number after which a watcher resumes, given the last id that it saw.
-    fn after(&self, last_id: Option<&str>) -> u64 {
+    fn resume_position(&self, last_id: Option<&str>) -> u64 {
         let Some(id) = last_id else {
-            return self.newest();
+            return self.newest_number();
         };
 
         // An id from an earlier process leads to `missed`, and then to all retained events.
         id.split_once('.')
-            .filter(|(run_id, _)| *run_id == self.run)
+            .filter(|(run_id, _)| *run_id == self.run_id)
             .and_then(|(_, number)| number.parse().ok())
             .unwrap_or(u64::MAX)
     }
 
     /// The event after this number, with its own number. Fails if that event was evicted.
-    fn next(&self, after: u64) -> Result<Option<(u64, Arc<WatchEvent>)>, Gone> {
-        let recent = locked(&self.kept);
+    fn event_after(&self, after: u64) -> Result<Option<(u64, Arc<WatchEvent>)>, MissedEvents> {
+        let recent = locked(&self.recent);
         if after < recent.dropped || after > recent.dropped + recent.events.len() as u64 {
-            return Err(Gone {
+            return Err(MissedEvents {
                 resume_after: recent.dropped,
                 count: recent.dropped.checked_sub(after),
             });
@@ -172,7 +172,7 @@ impl EventBuffer {
 
 /// A watcher has missed events that were evicted.
 #[derive(Debug, PartialEq, Eq)]
-struct Gone {
+struct MissedEvents {
     resume_after: u64,
     /// How many were missed. It is unknown for an id from an earlier process.
     count: Option<u64>,
@@ -183,8 +183,8 @@ pub struct Watcher {
     event_buffer: Arc<EventBuffer>,
     newest: watch::Receiver<u64>,
     stopping: watch::Receiver<bool>,
-    after: u64,
-    _seat: OwnedSemaphorePermit,
+    last_number: u64,
+    _permit: OwnedSemaphorePermit,
 }
 
 impl Watcher {
@@ -197,35 +197,35 @@ impl Watcher {
     ) -> Self {
         Self {
             newest: event_buffer.newest.subscribe(),
-            after: event_buffer.after(last_id),
+            last_number: event_buffer.resume_position(last_id),
             event_buffer,
             stopping,
-            _seat: permit,
+            _permit: permit,
         }
     }
 
     /// Waits for the next event. Returns `None` once the node stops.
-    pub async fn next(&mut self) -> Option<Watched> {
+    pub async fn next(&mut self) -> Option<WatcherEvent> {
         loop {
             self.newest.mark_unchanged();
-            match self.event_buffer.next(self.after) {
+            match self.event_buffer.event_after(self.last_number) {
                 Ok(Some((number, event))) => {
-                    self.after = number;
-                    let id = format!("{}.{number}", self.event_buffer.run);
-                    return Some(Watched {
+                    self.last_number = number;
+                    let id = format!("{}.{number}", self.event_buffer.run_id);
+                    return Some(WatcherEvent {
                         id: Some(id),
                         event: event.event,
-                        data: json_of(&event).to_string(),
+                        data: event_to_json(&event).to_string(),
                     });
                 }
                 Ok(None) => {}
-                Err(Gone {
+                Err(MissedEvents {
                     resume_after,
                     count,
                 }) => {
-                    self.after = resume_after;
+                    self.last_number = resume_after;
                     let data = json!({ "event": "missed", "count": count });
-                    return Some(Watched {
+                    return Some(WatcherEvent {
                         id: None,
                         event: "missed",
                         data: data.to_string(),
@@ -242,7 +242,7 @@ impl Watcher {
 }
 
 /// An event as a watcher receives it.
-pub struct Watched {
+pub struct WatcherEvent {
     /// The id after which a watcher can resume. The event `missed` has none.
     pub id: Option<String>,
     /// The event's name.
@@ -279,17 +279,20 @@ mod tests {
     fn a_watcher_hears_each_once_and_in_order() {
         let event_buffer = EventBuffer::new("a".to_owned());
         event_buffer.push([happening("granted")]);
-        let after = event_buffer.after(None);
-        assert_eq!(event_buffer.next(after).unwrap().map(|told| told.0), None);
+        let after = event_buffer.resume_position(None);
+        assert_eq!(
+            event_buffer.event_after(after).unwrap().map(|told| told.0),
+            None
+        );
 
         event_buffer.push([happening("revoked")]);
-        let (number, told) = event_buffer.next(after).unwrap().unwrap();
+        let (number, told) = event_buffer.event_after(after).unwrap().unwrap();
         assert_eq!((number, told.event), (2, "revoked"));
         assert_eq!(
-            json_of(&told).to_string(),
+            event_to_json(&told).to_string(),
             r#"{"event":"revoked","at":"1970-01-01T00:00:00.000Z","peer":"shop"}"#
         );
-        assert!(event_buffer.next(number).unwrap().is_none());
+        assert!(event_buffer.event_after(number).unwrap().is_none());
     }
 
     #[tokio::test]
@@ -308,8 +311,8 @@ mod tests {
             event_buffer: Arc::clone(&event_buffer),
             newest,
             stopping,
-            after: 0,
-            _seat: seat,
+            last_number: 0,
+            _permit: seat,
         };
 
         // Each event is pushed as soon as the previous one was received, which races with the
@@ -338,20 +341,22 @@ mod tests {
     #[test]
     fn one_that_comes_back_hears_what_it_missed_while_it_is_kept() {
         let event_buffer = EventBuffer::new("a".to_owned());
-        for _ in 0..RING_MAX + 10 {
+        for _ in 0..EVENTS_RETAINED_MAX + 10 {
             event_buffer.push([happening("used")]);
         }
         assert_eq!(
             event_buffer
-                .next(event_buffer.after(Some("a.500")))
+                .event_after(event_buffer.resume_position(Some("a.500")))
                 .unwrap()
                 .unwrap()
                 .0,
             501
         );
         assert_eq!(
-            event_buffer.next(event_buffer.after(Some("a.3"))).err(),
-            Some(Gone {
+            event_buffer
+                .event_after(event_buffer.resume_position(Some("a.3")))
+                .err(),
+            Some(MissedEvents {
                 resume_after: 10,
                 count: Some(7)
             })
@@ -365,27 +370,35 @@ mod tests {
         event_buffer.clear();
         for last_id in ["a.0", "b.1"] {
             let gone = event_buffer
-                .next(event_buffer.after(Some(last_id)))
+                .event_after(event_buffer.resume_position(Some(last_id)))
                 .err()
                 .unwrap();
             assert!(
-                event_buffer.next(gone.resume_after).unwrap().is_none(),
+                event_buffer
+                    .event_after(gone.resume_after)
+                    .unwrap()
+                    .is_none(),
                 "{last_id}"
             );
         }
 
         event_buffer.push([happening("revoked")]);
-        assert_eq!(event_buffer.next(1).unwrap().unwrap().1.event, "revoked");
+        assert_eq!(
+            event_buffer.event_after(1).unwrap().unwrap().1.event,
+            "revoked"
+        );
     }
 
     #[test]
     fn an_id_of_an_earlier_start_says_that_something_is_missing() {
         let event_buffer = EventBuffer::new("b".to_owned());
         for last_id in ["a.1", "b.7", "", "b.x"] {
-            let gone = event_buffer.next(event_buffer.after(Some(last_id))).err();
+            let gone = event_buffer
+                .event_after(event_buffer.resume_position(Some(last_id)))
+                .err();
             assert_eq!(
                 gone,
-                Some(Gone {
+                Some(MissedEvents {
                     resume_after: 0,
                     count: None
                 }),

@@ -22,7 +22,7 @@ allod_protocol::refusals! {
     HomeExists { home: Text } = "node-home-exists", AlreadyExists;
     HomeNotEmpty { home: Text } = "node-home-not-empty", Conflict;
     /// Creating this home was interrupted.
-    HomeHalfMade { home: Text } = "node-home-half-made", Conflict;
+    HomeIncomplete { home: Text } = "node-home-half-made", Conflict;
     HomeOpenToOthers { path: Text, mode: Text } = "node-home-open-to-others", Failed;
     /// The home belongs to another user, whose id is `owner`.
     HomeOfAnother { home: Text, owner: Text } = "node-home-of-another", Failed;
@@ -38,7 +38,7 @@ allod_protocol::refusals! {
     AlreadyRunning { process: Text } = "node-already-running", Conflict;
     BadSettings { path: Text, why: Text } = "node-bad-settings", Usage;
     /// The settings are missing, although the vault exists.
-    SettingsGone { path: Text } = "node-settings-gone", Damaged;
+    SettingsMissing { path: Text } = "node-settings-gone", Damaged;
     SocketPathTooLong { path: Text, most: Number } = "node-socket-path-too-long", Usage;
     /// The secrets of connections would be written to a file.
     SecretsWouldBeLogged { } = "node-secrets-would-be-logged", Failed;
@@ -127,7 +127,7 @@ allod_protocol::refusals! {
     /// The command is about a passphrase or a vault file, and this home has neither.
     VaultInDatabase { } = "node-database-has-vault", Conflict;
     /// The file is a pipe or similar, which a later start would not find.
-    DatabaseFilePassing { path: Text } = "node-database-file-passing", Usage;
+    DatabaseFileTemporary { path: Text } = "node-database-file-passing", Usage;
     /// The shard was made for another home, which calls itself `name`.
     ShardOfAnother { shard: Number, name: Text } = "node-shard-of-another", Conflict;
     /// The home's shard was added after the moment that the database went back to.
@@ -140,7 +140,7 @@ allod_protocol::refusals! {
     /// Another command has seized the shard.
     ShardContested { } = "node-shard-contested", Conflict;
     /// The database failed in the middle of a command that can be repeated.
-    DatabaseBrokeOff { } = "node-database-broke-off", Unreachable;
+    DatabaseInterrupted { } = "node-database-broke-off", Unreachable;
     MoveOfPerson { } = "node-move-person", Usage;
     /// The database has this home's store, complete, although the home does not name it.
     MovedFromCopy { } = "node-move-from-copy", Conflict;

@@ -19,19 +19,19 @@ pub struct Gate {
     /// The connected assistants.
     pub agents: watch::Sender<Vec<AgentId>>,
     /// The [`fingerprint`] of the vault that the engine was opened with.
-    pub vault: OnceLock<[u8; 16]>,
+    pub vault_fingerprint: OnceLock<[u8; 16]>,
     /// Whether the passphrase came from a file in this run.
-    pub from_file: AtomicBool,
+    pub is_passphrase_from_file: AtomicBool,
     /// Whether the engine runs, for those who must not wait for its thread.
     pub is_unlocked: AtomicBool,
     /// One passphrase is checked at a time, since each takes 64 MiB.
-    pub checking: Mutex<()>,
+    pub passphrase_check: Mutex<()>,
 }
 
 impl Gate {
     /// Reloads the assistants from the store. After a commit, call this before any reply is sent.
-    pub fn follow(&self, store: &dyn View) -> Result<(), StoreFault> {
-        self.agents.send_replace(AgentId::all(store)?);
+    pub fn reload(&self, store: &dyn View) -> Result<(), StoreFault> {
+        self.agents.send_replace(AgentId::load_all(store)?);
         Ok(())
     }
 
@@ -41,7 +41,7 @@ impl Gate {
     }
 
     /// Returns as soon as an assistant is connected.
-    pub async fn closed(&self) {
+    pub async fn wait_until_closed(&self) {
         let _ = self
             .agents
             .subscribe()

@@ -59,7 +59,7 @@ pub enum Route {
 /// One request of a [`Connection`].
 pub struct HttpCall {
     pub request: Request<Option<Vec<u8>>>,
-    pub within: Duration,
+    pub timeout: Duration,
     /// A longer answer is cut off.
     pub answer_max_bytes: u64,
     /// Whether the server holds its answer back. Dropping the call must then end the wait at the

@@ -6,27 +6,28 @@ use serde::Deserialize;
 /// Whether a node is a person's or a company's, as the settings write it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum KindWord {
+pub enum ConfiguredKind {
     Person,
-    Vendor,
+    #[serde(rename = "vendor")]
+    Company,
 }
 
-impl KindWord {
+impl ConfiguredKind {
     /// Converts it to the engine's type.
     #[must_use]
     pub const fn into_kind(self) -> NodeKind {
         match self {
             Self::Person => NodeKind::Person,
-            Self::Vendor => NodeKind::Vendor,
+            Self::Company => NodeKind::Company,
         }
     }
 }
 
-impl From<NodeKind> for KindWord {
+impl From<NodeKind> for ConfiguredKind {
     fn from(kind: NodeKind) -> Self {
         match kind {
             NodeKind::Person => Self::Person,
-            NodeKind::Vendor | NodeKind::Agent => Self::Vendor,
+            NodeKind::Company | NodeKind::Agent => Self::Company,
         }
     }
 }

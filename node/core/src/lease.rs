@@ -7,8 +7,8 @@
 //! ```
 //!
 //! A request handler calls [`Lease::confirm`], and refuses at once if that fails. Background work
-//! waits in [`Lease::held`]. A node with a local store always holds its lease, and none of these
-//! calls costs it anything.
+//! waits in [`Lease::wait_until_held`]. A node with a local store always holds its lease, and none
+//! of these calls costs it anything.
 
 use std::{
     sync::{Arc, Mutex},
@@ -24,25 +24,25 @@ use crate::{
 };
 
 /// The ids of the refusals that [`Lease::confirm`] gives.
-pub const REFUSALS: [&str; 3] = ["node-standby", "node-database-awaited", "node-shard-left"];
+pub const REFUSAL_IDS: [&str; 3] = ["node-standby", "node-database-awaited", "node-shard-left"];
 
 /// How often a lease that has lapsed is checked.
-const POLL_EVERY: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How long a release waits for the acknowledgements that are under way, and then for the database.
-const RELEASE_WITHIN: Duration = Duration::from_secs(1);
+const RELEASE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A node's right to serve. Clones share it, and the default is that of a local store.
 #[derive(Clone, Default)]
-pub struct Lease(Option<Arc<Shared>>);
+pub struct Lease(Option<Arc<ShardLease>>);
 
-struct Shared {
+struct ShardLease {
     shard: Arc<dyn LeasedShard>,
     environment: &'static dyn Environment,
     stage: watch::Sender<Stage>,
     /// When the database last answered this node as a standby.
-    watched: Mutex<Instant>,
+    standby_contact_at: Mutex<Instant>,
     /// Each request that may change something holds this for reading until it has its answer.
-    changing: RwLock<()>,
+    pending_changes: RwLock<()>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -56,27 +56,27 @@ enum Stage {
 impl Lease {
     /// The lease of a node that has not taken this shard over yet.
     #[must_use]
-    pub fn of(environment: &'static dyn Environment, shard: Arc<dyn LeasedShard>) -> Self {
+    pub fn for_shard(environment: &'static dyn Environment, shard: Arc<dyn LeasedShard>) -> Self {
         let stage = watch::Sender::new(Stage::Standby);
         let watched = Mutex::new(Instant::now());
-        Self(Some(Arc::new(Shared {
+        Self(Some(Arc::new(ShardLease {
             shard,
             environment,
             stage,
-            watched,
-            changing: RwLock::default(),
+            standby_contact_at: watched,
+            pending_changes: RwLock::default(),
         })))
     }
 
     /// Records that the database has answered this standby.
-    pub fn note_watched(&self) {
+    pub fn record_standby_contact(&self) {
         if let Some(shared) = &self.0 {
-            *locked(&shared.watched) = Instant::now();
+            *locked(&shared.standby_contact_at) = Instant::now();
         }
     }
 
     /// Marks the engine as open after a takeover, and wakes all that waited for it.
-    pub fn begin(&self) {
+    pub fn mark_writer(&self) {
         if let Some(shared) = &self.0 {
             shared.stage.send_replace(Stage::Writer);
         }
@@ -89,23 +89,23 @@ impl Lease {
 
         let _no_pending_changes = shared
             .environment
-            .timeout(RELEASE_WITHIN, shared.changing.write())
+            .timeout(RELEASE_TIMEOUT, shared.pending_changes.write())
             .await;
         shared.stage.send_replace(Stage::Released);
 
         let shard = Arc::clone(&shared.shard);
-        let released = shared.environment.blocking(move || {
+        let released = shared.environment.run_blocking(move || {
             shard.release();
             Ok(())
         });
         // Without the database's answer the standby only takes longer.
-        let _ = shared.environment.timeout(RELEASE_WITHIN, released).await;
+        let _ = shared.environment.timeout(RELEASE_TIMEOUT, released).await;
     }
 
     /// Checks without waiting whether this node may answer now.
     ///
     /// # Errors
-    /// One of [`REFUSALS`], which all have the code `Unreachable`.
+    /// One of [`REFUSAL_IDS`], which all have the code `Unreachable`.
     pub fn confirm(&self) -> Result<(), Failure> {
         let Some(shared) = &self.0 else { return Ok(()) };
         let stage = *shared.stage.borrow();
@@ -113,7 +113,7 @@ impl Lease {
         let refusal = match stage {
             Stage::Writer if shared.shard.holds_lease() => return Ok(()),
             Stage::Writer if shared.shard.is_writer() => NodeRefusal::DatabaseAwaited {
-                seconds: self.silent_for().unwrap_or_default().as_secs(),
+                seconds: self.database_silence().unwrap_or_default().as_secs(),
             },
             Stage::Standby => NodeRefusal::Standby { shard },
             Stage::Writer | Stage::Released => NodeRefusal::ShardLeft { shard },
@@ -123,7 +123,7 @@ impl Lease {
 
     /// Waits for the takeover, and through an outage of the database. Returns `false` if the lease
     /// will never be held.
-    pub async fn held(&self) -> bool {
+    pub async fn wait_until_held(&self) -> bool {
         let Some(shared) = &self.0 else { return true };
         let mut stage = shared.stage.subscribe();
         loop {
@@ -138,12 +138,12 @@ impl Lease {
             if shared.shard.holds_lease() || !shared.shard.is_writer() {
                 return shared.shard.is_writer();
             }
-            shared.environment.sleep(POLL_EVERY).await;
+            shared.environment.sleep(POLL_INTERVAL).await;
         }
     }
 
     /// Returns the refusal of [`Lease::confirm`], as soon as there is one.
-    pub async fn lapsed(&self) -> Failure {
+    pub async fn wait_until_lapsed(&self) -> Failure {
         let Some(shared) = &self.0 else {
             return std::future::pending().await;
         };
@@ -156,20 +156,20 @@ impl Lease {
             let remaining = shared
                 .shard
                 .lease_length()
-                .saturating_sub(self.silent_for().unwrap_or_default());
+                .saturating_sub(self.database_silence().unwrap_or_default());
             let _ = shared.environment.timeout(remaining, stage.changed()).await;
         }
     }
 
     /// Holds back a release until the guard is dropped, so that a durable change can still be
     /// acknowledged.
-    pub async fn changing(&self) -> Option<RwLockReadGuard<'_, ()>> {
-        Some(self.0.as_ref()?.changing.read().await)
+    pub async fn delay_release(&self) -> Option<RwLockReadGuard<'_, ()>> {
+        Some(self.0.as_ref()?.pending_changes.read().await)
     }
 
     /// Whether the store is in PostgreSQL.
     #[must_use]
-    pub fn is_of_shard(&self) -> bool {
+    pub fn is_on_shard(&self) -> bool {
         self.0.is_some()
     }
 
@@ -194,26 +194,26 @@ impl Lease {
     /// The time since a writer's last confirmed commit began, or since the database last answered a
     /// standby.
     #[must_use]
-    pub fn silent_for(&self) -> Option<Duration> {
+    pub fn database_silence(&self) -> Option<Duration> {
         let shared = self.0.as_ref()?;
-        let watched = || locked(&shared.watched).elapsed();
+        let watched = || locked(&shared.standby_contact_at).elapsed();
         shared
             .shard
             .unconfirmed_for()
             .or_else(|| self.is_standby().then(watched))
     }
 
-    /// [`Self::silent_for`], if it is at least as long as a lease.
+    /// [`Self::database_silence`], if it is at least as long as a lease.
     #[must_use]
-    pub fn awaits_database_for(&self) -> Option<Duration> {
+    pub fn database_outage(&self) -> Option<Duration> {
         let length = self.0.as_ref()?.shard.lease_length();
-        self.silent_for().filter(|silent| *silent >= length)
+        self.database_silence().filter(|silent| *silent >= length)
     }
 
     /// Why the node is done with its shard, if it is.
     #[must_use]
-    pub fn ended(&self) -> Option<Ended> {
-        self.0.as_ref()?.shard.ended()
+    pub fn end_reason(&self) -> Option<ShardEnd> {
+        self.0.as_ref()?.shard.end_reason()
     }
 
     /// Whether the shard has the latest of the items that its company's shards share.
@@ -223,8 +223,8 @@ impl Lease {
             .is_none_or(|shared| shared.shard.is_current())
     }
 
-    /// Blocks the engine's thread until the lease is held, even before [`Lease::begin`].
-    pub fn renew(&self) -> Result<(), Ended> {
+    /// Blocks the engine's thread until the lease is held, even before [`Lease::mark_writer`].
+    pub fn renew(&self) -> Result<(), ShardEnd> {
         match &self.0 {
             Some(shared) => shared.shard.confirm_lease(),
             None => Ok(()),
@@ -247,16 +247,16 @@ pub trait LeasedShard: Send + Sync {
     /// The time since a writer's last confirmed commit began.
     fn unconfirmed_for(&self) -> Option<Duration>;
     /// Why this node is done with the shard, if it is.
-    fn ended(&self) -> Option<Ended>;
+    fn end_reason(&self) -> Option<ShardEnd>;
     /// Blocks until the lease is held.
-    fn confirm_lease(&self) -> Result<(), Ended>;
+    fn confirm_lease(&self) -> Result<(), ShardEnd>;
     /// Gives the shard up, and blocks until the database answers.
     fn release(&self);
 }
 
 /// Why a node will never read or write the shard again.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ended {
+pub enum ShardEnd {
     /// Another node has taken over.
     Fenced,
     /// The database lacks commits that were confirmed, or it is being restored.
@@ -267,34 +267,34 @@ pub enum Ended {
     Stopped,
 }
 
-impl From<Ended> for StoreFault {
-    fn from(ended: Ended) -> Self {
+impl From<ShardEnd> for StoreFault {
+    fn from(ended: ShardEnd) -> Self {
         match ended {
-            Ended::Fenced => Self::Io {
+            ShardEnd::Fenced => Self::Io {
                 detail: "another node has taken over".to_owned(),
             },
-            Ended::Stopped => Self::Io {
+            ShardEnd::Stopped => Self::Io {
                 detail: "the database did not answer".to_owned(),
             },
-            Ended::WentBack => Self::Damaged {
+            ShardEnd::WentBack => Self::Damaged {
                 detail: "the database went back in time".to_owned(),
             },
-            Ended::Damaged(what) => Self::Damaged {
+            ShardEnd::Damaged(what) => Self::Damaged {
                 detail: format!("the database's {what} cannot be read"),
             },
         }
     }
 }
 
-impl From<Ended> for Failure {
-    fn from(ended: Ended) -> Self {
+impl From<ShardEnd> for Failure {
+    fn from(ended: ShardEnd) -> Self {
         match ended {
-            Ended::Fenced => NodeRefusal::ShardFenced {},
-            Ended::WentBack => NodeRefusal::ShardWentBack {},
-            Ended::Damaged(column) => NodeRefusal::DatabaseDamaged {
+            ShardEnd::Fenced => NodeRefusal::ShardFenced {},
+            ShardEnd::WentBack => NodeRefusal::ShardWentBack {},
+            ShardEnd::Damaged(column) => NodeRefusal::DatabaseDamaged {
                 column: column.to_owned(),
             },
-            Ended::Stopped => NodeRefusal::ShardGivenUp {},
+            ShardEnd::Stopped => NodeRefusal::ShardGivenUp {},
         }
         .into()
     }

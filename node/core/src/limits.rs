@@ -12,7 +12,7 @@ pub const CONNECTIONS_MAX: usize = 256;
 /// for commands.
 pub const WATCHERS_MAX: usize = 32;
 /// The size of a request's line and headers, enough for a few hundred paths in one `get`.
-pub const HEAD_MAX_BYTES: usize = 64 * 1024;
+pub const REQUEST_HEAD_MAX_BYTES: usize = 64 * 1024;
 /// The size of a request's body, enough for two values of the largest size in Base64 and their
 /// paths.
 pub const BODY_MAX_BYTES: usize = 1024 * 1024;
@@ -24,7 +24,7 @@ pub const CALLER_DEADLINE: Duration = Duration::from_secs(10);
 /// and clients.
 pub const LONG_POLL: Duration = Duration::from_secs(25);
 /// The number of events that are kept for a watcher that reconnects.
-pub const RING_MAX: usize = 1_024;
+pub const EVENTS_RETAINED_MAX: usize = 1_024;
 /// A watcher is sent something at least this often, so that both sides notice a dead connection.
 pub const WATCH_KEEP_ALIVE: Duration = Duration::from_secs(15);
 /// The number of pairings whose last state is kept for a caller whose wait timed out.
@@ -67,16 +67,16 @@ pub const FILES_MIN: u64 = 64;
 pub const FILES_WANTED: u64 = 4_096;
 /// How long the engine waits for a free file descriptor. Silent strangers are disconnected sooner
 /// than that.
-pub const FILES_AWAITED: Duration = Duration::from_secs(15);
+pub const FILE_DESCRIPTOR_TIMEOUT: Duration = Duration::from_secs(15);
 /// One part in this many of the disk is reserved for the owner. While less is free, each peer has a
 /// small quota.
-pub const ROOM_KEPT_SHARE: u64 = 20;
+pub const OWNER_RESERVE_DIVISOR: u64 = 20;
 /// The least space kept for the owner. It is several times the writes in flight when a shortage is
 /// noticed.
-pub const ROOM_KEPT_MIN_BYTES: u64 = 16 * 1024 * 1024;
+pub const OWNER_RESERVE_MIN_BYTES: u64 = 16 * 1024 * 1024;
 /// The most space kept for the owner, enough for some hundred thousand entries or the backup of a
 /// usual home.
-pub const ROOM_KEPT_MAX_BYTES: u64 = 256 * 1024 * 1024;
+pub const OWNER_RESERVE_MAX_BYTES: u64 = 256 * 1024 * 1024;
 /// The disk counts as full while less than this is free, or less than an eighth of a small disk.
 pub const FULL_BELOW_BYTES: u64 = 2 * 1024 * 1024;
 /// The size of the reserve file that allows revoking on a full disk. On a small disk it takes a
@@ -88,14 +88,14 @@ pub const RELEASED_MIN_BYTES: u64 = 1024 * 1024;
 /// A write is also given this many times its own size, since the stores rewrite whole pages.
 pub const RELEASED_FACTOR: u64 = 4;
 /// How often an idle node with a nearly full disk checks for free space.
-pub const ROOM_LOOKED_AT: Duration = Duration::from_secs(2);
+pub const DISK_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 /// How often the node checks that its home has not been moved or removed.
-pub const HOME_LOOKED_AT: Duration = Duration::from_secs(2);
+pub const HOME_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 /// How long a stopping node waits for the network to close its connections, and for callers to read
 /// their answers.
-pub const GOODBYE: Duration = Duration::from_secs(3);
+pub const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 /// How long a starting node waits for one that is stopping.
-pub const PREDECESSOR: Duration = Duration::from_secs(5);
+pub const PREDECESSOR_TIMEOUT: Duration = Duration::from_secs(5);
 /// The largest settings file, which is a hundred times what the settings need.
 pub const CONFIG_MAX_BYTES: u64 = 64 * 1024;
 /// The largest vault file, which is several times its 256 buckets with two generations each.

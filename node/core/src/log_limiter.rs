@@ -11,17 +11,17 @@ const INTERVAL: Duration = Duration::from_secs(60);
 #[derive(Debug, Default)]
 pub struct LogLimiter {
     logged_at: Option<Instant>,
-    times: u64,
+    occurrences: u64,
 }
 
 impl LogLimiter {
     /// Counts one occurrence. If the line is due, returns the count since it was last logged.
-    pub fn count(&mut self) -> Option<u64> {
-        self.count_at(Instant::now())
+    pub fn record_occurrence(&mut self) -> Option<u64> {
+        self.record_occurrence_at(Instant::now())
     }
 
-    fn count_at(&mut self, now: Instant) -> Option<u64> {
-        self.times += 1;
+    fn record_occurrence_at(&mut self, now: Instant) -> Option<u64> {
+        self.occurrences += 1;
         if self
             .logged_at
             .is_some_and(|logged_at| now.saturating_duration_since(logged_at) < INTERVAL)
@@ -29,7 +29,7 @@ impl LogLimiter {
             return None;
         }
         self.logged_at = Some(now);
-        Some(std::mem::take(&mut self.times))
+        Some(std::mem::take(&mut self.occurrences))
     }
 }
 
@@ -41,11 +41,12 @@ mod tests {
     fn what_others_cause_is_said_once_a_minute_with_how_often_it_was() {
         let mut limiter = LogLimiter::default();
         let start = Instant::now();
-        assert_eq!(limiter.count_at(start), Some(1));
-        let mut rest = (0..600)
-            .filter_map(|tenth| limiter.count_at(start + Duration::from_millis(tenth * 100)));
+        assert_eq!(limiter.record_occurrence_at(start), Some(1));
+        let mut rest = (0..600).filter_map(|tenth| {
+            limiter.record_occurrence_at(start + Duration::from_millis(tenth * 100))
+        });
         assert_eq!(rest.next(), None);
-        assert_eq!(limiter.count_at(start + INTERVAL), Some(601));
-        assert_eq!(limiter.count_at(start + INTERVAL), None);
+        assert_eq!(limiter.record_occurrence_at(start + INTERVAL), Some(601));
+        assert_eq!(limiter.record_occurrence_at(start + INTERVAL), None);
     }
 }

@@ -2,6 +2,6 @@
 //! (`docs/PROTOCOL.md` §25).
 
 pub mod client;
-pub mod clients;
+pub mod client_pool;
 pub mod courier;
 pub mod json;

@@ -46,7 +46,7 @@ impl View for MemoryStore {
 
 impl Store for MemoryStore {
     fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault> {
-        refuse_reserved(batch);
+        assert_no_reserved_keys(batch);
         for (key, value) in batch.writes() {
             match value {
                 Some(value) => self.rows.insert(key.to_vec(), value.to_vec()),
@@ -85,7 +85,7 @@ pub fn scan_start(prefix: &[u8], after: Option<&[u8]>) -> Vec<u8> {
 ///
 /// # Panics
 /// If it does not. That is a bug, and the row would be misread later.
-pub fn refuse_reserved(batch: &Batch) {
+pub fn assert_no_reserved_keys(batch: &Batch) {
     assert!(
         batch
             .writes()

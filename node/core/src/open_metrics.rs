@@ -6,9 +6,9 @@
 //! use allod_core::open_metrics::Metrics;
 //!
 //! let mut metrics = Metrics::default();
-//! metrics.gauge("purges_waiting", "People who wait to hear that their copies were dropped", 3);
+//! metrics.add_gauge("purges_waiting", "People who wait for a confirmed purge", 3);
 //!
-//! let text = metrics.text();
+//! let text = metrics.encode();
 //! assert!(text.contains("allod_purges_waiting 3\n"));
 //! assert!(text.ends_with("# EOF\n"));
 //! ```
@@ -23,7 +23,7 @@ use prometheus_client::{
     registry::{Metric, Registry},
 };
 
-/// The media type of [`Metrics::text`].
+/// The media type of [`Metrics::encode`].
 pub const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
 type Labels = [(&'static str, &'static str); 1];
@@ -39,12 +39,13 @@ impl Default for Metrics {
 
 impl Metrics {
     /// Adds a number that may rise and fall. `help` has no full stop.
-    pub fn gauge(&mut self, name: &'static str, help: &'static str, value: u64) {
-        self.0.register(name, help, ConstGauge::new(signed(value)));
+    pub fn add_gauge(&mut self, name: &'static str, help: &'static str, value: u64) {
+        self.0
+            .register(name, help, ConstGauge::new(saturating_i64(value)));
     }
 
     /// Adds such a number for each value of a label.
-    pub fn gauges(
+    pub fn add_gauges(
         &mut self,
         name: &'static str,
         help: &'static str,
@@ -55,13 +56,13 @@ impl Metrics {
         for (label_value, value) in values {
             family
                 .get_or_create(&[(label, *label_value)])
-                .set(signed(*value));
+                .set(saturating_i64(*value));
         }
         self.0.register(name, help, family);
     }
 
     /// Adds such a number for each shard.
-    pub fn shard_gauges(
+    pub fn add_shard_gauges(
         &mut self,
         name: &'static str,
         help: &'static str,
@@ -71,18 +72,18 @@ impl Metrics {
         for (shard, value) in values {
             family
                 .get_or_create(&[("shard", shard.into())])
-                .set(signed(value));
+                .set(saturating_i64(value));
         }
         self.0.register(name, help, family);
     }
 
     /// Adds a count since the start. Its name gets the suffix `_total`.
-    pub fn total(&mut self, name: &'static str, help: &'static str, value: u64) {
+    pub fn add_counter(&mut self, name: &'static str, help: &'static str, value: u64) {
         self.0.register(name, help, ConstCounter::new(value));
     }
 
     /// Adds a count since the start for each value of a label. Its name gets the suffix `_total`.
-    pub fn totals(
+    pub fn add_counters(
         &mut self,
         name: &'static str,
         help: &'static str,
@@ -105,7 +106,7 @@ impl Metrics {
 
     /// The whole answer.
     #[must_use]
-    pub fn text(&self) -> String {
+    pub fn encode(&self) -> String {
         let mut encoded = String::new();
         text::encode(&mut encoded, &self.0).expect("writing to a string does not fail");
         encoded
@@ -113,11 +114,11 @@ impl Metrics {
 
     /// The whole answer, with these counts before those of another one.
     #[must_use]
-    pub fn text_before(&self, other: &str) -> String {
-        [self.text().trim_end_matches("# EOF\n"), other].concat()
+    pub fn encode_before(&self, other: &str) -> String {
+        [self.encode().trim_end_matches("# EOF\n"), other].concat()
     }
 }
 
-fn signed(value: u64) -> i64 {
+fn saturating_i64(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
 }

@@ -43,18 +43,18 @@ pub fn is_weak(passphrase: &str) -> bool {
 
 /// A new random passphrase that is strong enough.
 #[must_use]
-pub fn suggestion() -> String {
+pub fn generate_suggestion() -> String {
     allod_crypto::Phrase::suggest_passphrase(&mut allod_platform::rng())
 }
 
 /// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which
 /// nobody could type. Nor may it be easy to guess.
-pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
+pub fn validate(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
     if !has_valid_length(&passphrase) || passphrase.contains(['\n', '\r']) {
-        Err(bad(&passphrase))
+        Err(malformed_failure(&passphrase))
     } else if is_weak(&passphrase) {
         Err(NodeRefusal::WeakPassphrase {
-            suggestion: suggestion(),
+            suggestion: generate_suggestion(),
         }
         .into())
     } else {
@@ -70,7 +70,7 @@ pub fn has_valid_length(passphrase: &str) -> bool {
 
 /// The refusal of a passphrase that is empty, too long, or has several lines.
 #[must_use]
-pub fn bad(passphrase: &str) -> Failure {
+pub fn malformed_failure(passphrase: &str) -> Failure {
     let fault = match passphrase.len() {
         0 => "empty",
         length if length > PASSPHRASE_MAX_BYTES => "long",

@@ -11,7 +11,7 @@ use allod_protocol::{
     },
     operations::{
         restore as incarnation,
-        review::{self, Waiting},
+        review::{self, PendingReview},
     },
     step::{
         store::{Batch, Store, StoreFault, View},
@@ -22,10 +22,10 @@ use allod_protocol::{
 use rand_core::CryptoRng;
 
 use crate::{
-    backup::{About, ClosedBackup, OpenBackup, ReadError, Rows},
+    backup::{BackupMetadata, ClosedBackup, OpenBackup, ReadError, RowReader},
     failure::{Failure, NodeRefusal},
     limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
-    market::client::Client,
+    market::client::MarketClient,
     system::Environment,
 };
 
@@ -35,7 +35,7 @@ pub const RENEWS_MARKET_BACKUP: &str = "market-backup/renewed";
 /// The rows that hold a decision which must be made again after a restore. Without the first,
 /// counter codes are no longer tried. The second is the agreement to a move, which may have been
 /// cancelled since.
-const DROPPED: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_MARKET_BACKUP];
+const DROPPED_ROWS: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_MARKET_BACKUP];
 
 /// Reads a backup's header. `path` names the input in error messages.
 pub fn read_backup<R: Read>(input: R, path: &str) -> Result<ClosedBackup<R>, Failure> {
@@ -57,12 +57,12 @@ pub async fn fetch_backup(
         url: url.clone(),
         named_by: NamedBy::Us { proxy: None },
     };
-    let client = Client::new(environment, &access);
+    let client = MarketClient::new(environment, &access);
 
     let fetched = client
-        .backup(&BoxSecret::of_backup(&key, &url))
+        .fetch_backup(&BoxSecret::for_backup(&key, &url))
         .await
-        .map_err(|error| error.at(&url))?;
+        .map_err(|error| error.to_failure(&url))?;
 
     let market = url.to_string();
     match fetched {
@@ -72,15 +72,15 @@ pub async fn fetch_backup(
 }
 
 /// A backup whose vault is open, and whose rows are still to be read.
-pub struct Opened<R> {
-    pub about: About,
+pub struct UnlockedBackup<R> {
+    pub about: BackupMetadata,
     pub vault: Vault,
-    rows: Rows<R>,
+    rows: RowReader<R>,
     /// Where it came from, for error messages.
     path: String,
 }
 
-impl<R: Read> Opened<R> {
+impl<R: Read> UnlockedBackup<R> {
     /// Opens a backup and its vault with the recovery phrase as it was typed.
     pub fn new(backup: ClosedBackup<R>, path: String, words: &str) -> Result<Self, Failure> {
         let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
@@ -110,20 +110,20 @@ impl<R: Read> Opened<R> {
 
     /// Stores the rows, begins a new log with each peer, and pauses the grants. Returns what a
     /// company has to review. After a failure the store must be discarded.
-    pub fn fill(
+    pub fn restore_into(
         &mut self,
         store: &mut dyn Store,
         clock: impl FnOnce() -> Now,
         rng: &mut dyn CryptoRng,
-    ) -> Result<Waiting, Failure> {
+    ) -> Result<PendingReview, Failure> {
         self.copy_rows(store)?;
         store.check()?;
 
         let vault = &self.vault;
         let kind = self.about.kind.into_kind();
         let now = clock();
-        let begun = step_by_step(store, |view, after| {
-            incarnation::begin(view, vault, kind, now, rng, after)
+        let begun = commit_steps(store, |view, after| {
+            incarnation::prepare_page(view, vault, kind, now, rng, after)
         });
         if let Err(StoreFault::Older) = begun {
             return Err(read_failure(&self.path, ReadError::Older));
@@ -131,13 +131,13 @@ impl<R: Read> Opened<R> {
         begun?;
 
         let mut tx = Tx::new(store, vault, rng, now);
-        for name in DROPPED {
+        for name in DROPPED_ROWS {
             tx.delete(&Key::meta(name));
         }
         let (writes, _) = tx.finish();
         store.commit(&writes)?;
 
-        Ok(review::waiting(&Tx::new(store, vault, rng, now))?)
+        Ok(review::load_pending(&Tx::new(store, vault, rng, now))?)
     }
 
     /// Commits the backup's rows in batches of bounded size.
@@ -157,7 +157,7 @@ impl<R: Read> Opened<R> {
 }
 
 /// Commits one step after another, until a step returns no cursor.
-pub fn step_by_step<Cursor>(
+pub fn commit_steps<Cursor>(
     store: &mut dyn Store,
     mut step: impl FnMut(&dyn View, Option<Cursor>) -> Result<(Batch, Option<Cursor>), StoreFault>,
 ) -> Result<(), StoreFault> {
@@ -179,7 +179,7 @@ fn read_failure(path: &str, error: ReadError) -> Failure {
             path,
             detail: error.to_string(),
         },
-        ReadError::NoBackup => NodeRefusal::NoBackup { path },
+        ReadError::NotABackup => NodeRefusal::NoBackup { path },
         ReadError::Newer { version } => NodeRefusal::BackupNewer { path, version },
         ReadError::Older => NodeRefusal::BackupOlder { path },
         ReadError::Damaged => NodeRefusal::BackupDamaged { path },
@@ -196,7 +196,7 @@ mod tests {
     #[test]
     fn each_of_many_peers_is_begun_anew() {
         let mut store = MemoryStore::default();
-        let begun = step_by_step(&mut store, |view, after: Option<u8>| {
+        let begun = commit_steps(&mut store, |view, after: Option<u8>| {
             let number = after.map_or(0, |after| after + 1);
             // Each step sees what the one before it wrote.
             assert_eq!(view.scan(&[], None, usize::MAX)?.len(), usize::from(number));

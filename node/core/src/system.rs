@@ -46,7 +46,7 @@ pub trait System: Send + Sync {
 impl dyn System {
     /// Runs a command of the engine.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        typed(self.run_erased(command.erase()).await?)
+        downcast_answer(self.run_erased(command.into_any()).await?)
     }
 }
 
@@ -86,7 +86,7 @@ pub trait Environment: Send + Sync + 'static {
 
     /// Whether this is the phone's app as a server on the same machine provides it. Only then may a
     /// code name a market on this machine.
-    fn is_local_trial(&self) -> bool {
+    fn is_served_locally(&self) -> bool {
         false
     }
 }
@@ -109,7 +109,7 @@ impl dyn Environment {
     }
 
     /// Runs slow work where it holds up no other task.
-    pub async fn blocking<T: Send + 'static>(
+    pub async fn run_blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
@@ -120,7 +120,7 @@ impl dyn Environment {
 
     /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise
     /// race with the next request.
-    pub async fn to_its_end<T: Send + 'static>(
+    pub async fn run_to_completion<T: Send + 'static>(
         &self,
         work: impl Future<Output = Result<T, Failure>> + Send + 'static,
     ) -> Result<T, Failure> {
@@ -131,12 +131,12 @@ impl dyn Environment {
 }
 
 /// Waits until a flag is set or its sender is dropped.
-pub async fn reached(mut flag: watch::Receiver<bool>) {
+pub async fn wait_for_flag(mut flag: watch::Receiver<bool>) {
     let _ = flag.wait_for(|is_set| *is_set).await;
 }
 
 /// Restores the type of a command's output.
-pub fn typed<T: Output>(answer: Answer<AnyOutput>) -> Result<Answer<T>, Failure> {
+pub fn downcast_answer<T: Output>(answer: Answer<AnyOutput>) -> Result<Answer<T>, Failure> {
     Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal {
         what: "an answer of another type".into(),
     })?)
@@ -150,9 +150,9 @@ fn task_failed() -> Failure {
 }
 
 /// Runs `work` until it ends or the flag is set.
-pub async fn until_reached(flag: watch::Receiver<bool>, work: impl Future) {
+pub async fn run_until_flag(flag: watch::Receiver<bool>, work: impl Future) {
     tokio::select! {
         _ = work => {}
-        () = reached(flag) => {}
+        () = wait_for_flag(flag) => {}
     }
 }

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 use crate::failure::{Failure, NodeRefusal};
 
 /// The secret that opens a vault.
-pub enum Key {
+pub enum VaultSecret {
     Passphrase(Zeroizing<String>),
     /// The 24 words, as they were typed.
     Phrase(Zeroizing<String>),
@@ -18,13 +18,13 @@ pub enum Key {
     None,
 }
 
-impl Key {
+impl VaultSecret {
     /// Unlocks a vault. A passphrase blocks the thread for a quarter of a second.
     ///
     /// # Errors
     /// If the secret is wrong or of the wrong kind, if the vault is damaged, or if there is too
     /// little memory to check a passphrase.
-    pub fn open(&self, locked: &LockedVault) -> Result<Vault, Failure> {
+    pub fn unlock(&self, locked: &LockedVault) -> Result<Vault, Failure> {
         let (opened, refusal_if_wrong) = match self {
             Self::Passphrase(_) if locked.protection() == ProtectionKind::None => {
                 return Err(NodeRefusal::NoPassphraseSet {}.into());
@@ -43,7 +43,7 @@ impl Key {
                 let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
                 (locked.unlock_phrase(&phrase), NodeRefusal::WrongPhrase {})
             }
-            Self::None => (locked.unlock_open(), NodeRefusal::VaultDamaged {}),
+            Self::None => (locked.unlock_unprotected(), NodeRefusal::VaultDamaged {}),
         };
 
         opened.map_err(|error| match error {
@@ -68,7 +68,11 @@ pub fn read(bytes: &[u8]) -> Result<LockedVault, Failure> {
 }
 
 /// Sets the vault's passphrase, or none. Takes a quarter of a second.
-pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &mut dyn CryptoRng) {
+pub fn set_passphrase(
+    vault: &mut Vault,
+    passphrase: Option<&Zeroizing<String>>,
+    rng: &mut dyn CryptoRng,
+) {
     let normalized = passphrase.map(normalized);
     let protection = match &normalized {
         Some(text) => Protection::Passphrase(text.as_bytes()),

@@ -4,7 +4,7 @@
 
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
 use allod_app::server::{Api, Reply, Routes};
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use axum::{
     body::Body,
     http::header::{CONTENT_LENGTH, CONTENT_TYPE},
@@ -24,21 +24,28 @@ pub fn routes() -> Routes {
 }
 
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
-    let permit = schedule::permit(&api)?;
+    let permit = schedule::acquire_permit(&api)?;
     if api.is_company() {
-        api.run(allod_protocol::sharing::audit::Exported).await?;
+        api.run(allod_protocol::sharing::audit::RecordExport)
+            .await?;
     }
 
     let backup_file = api.node().backup().await?;
     let headers = [
         (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),
         (CONTENT_LENGTH.as_str(), backup_file.size_bytes.to_string()),
-        (BACKUP_RECORDS_HEADER, backup_file.about.records.to_string()),
-        (BACKUP_TIME_HEADER, known_time(backup_file.about.at)),
+        (
+            BACKUP_RECORDS_HEADER,
+            backup_file.metadata.records.to_string(),
+        ),
+        (
+            BACKUP_TIME_HEADER,
+            format_sortable(backup_file.metadata.created_at),
+        ),
     ];
 
     // After an error the connection breaks off, so the caller sees that something is missing.
-    let at = backup_file.about.at;
+    let at = backup_file.metadata.created_at;
     let download = (
         File::from_std(backup_file.file),
         backup_file.size_bytes,
@@ -56,7 +63,7 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
 
             if read_bytes == remaining_bytes {
                 // The backup is good even if its time can't be recorded.
-                let _ = schedule::note(&api, at).await;
+                let _ = schedule::record_download(&api, at).await;
             }
             let remaining_bytes = remaining_bytes.saturating_sub(read_bytes);
             Ok(Some((piece, (file, remaining_bytes, api, permit))))

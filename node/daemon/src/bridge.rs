@@ -19,7 +19,7 @@ use allod_core::{
 use allod_network::{Link, NetworkCommand, NetworkEvent, OutboundId};
 use allod_protocol::{
     model::id::{RelationshipId, THROUGH_MARKET},
-    step::{effect::Errand, event::Event},
+    step::{effect::MarketAction, event::Event},
 };
 use tokio::sync::{mpsc, watch};
 
@@ -33,7 +33,7 @@ const OUTBOUND_MASK: u64 = (1 << OUTBOUND_BITS) - 1;
 /// The node's listen addresses, those that it announces instead, and the calls that arrive. Threads
 /// share it.
 #[derive(Clone, Debug, Default)]
-pub struct Listening {
+pub struct NodeAddresses {
     bound: watch::Sender<Vec<String>>,
     announced: watch::Sender<Announced>,
     /// The public address from which a peer last called.
@@ -51,7 +51,7 @@ pub struct Announced {
     pub forwarded: Vec<String>,
 }
 
-impl Listening {
+impl NodeAddresses {
     /// Creates the list. It has no listen addresses until the network is up.
     #[must_use]
     pub fn announcing(announced: Announced) -> Self {
@@ -62,7 +62,7 @@ impl Listening {
     }
 
     /// Changes what is announced, and returns whether it differs now.
-    pub(crate) fn announce(&self, change: impl FnOnce(&mut Announced)) -> bool {
+    pub(crate) fn update_announced(&self, change: impl FnOnce(&mut Announced)) -> bool {
         let has_changed = self.announced.send_if_modified(|announced| {
             let before = announced.clone();
             change(announced);
@@ -73,7 +73,7 @@ impl Listening {
 
     /// The listen addresses at this moment.
     #[must_use]
-    pub fn get(&self) -> Vec<String> {
+    pub fn bound(&self) -> Vec<String> {
         self.bound.borrow().clone()
     }
 
@@ -87,10 +87,10 @@ impl Listening {
     /// The addresses that peers are given. The listen addresses follow those of a router, since
     /// many routers forward nothing that comes from inside.
     #[must_use]
-    pub fn told(&self) -> Vec<String> {
+    pub fn advertised(&self) -> Vec<String> {
         let Announced { typed, forwarded } = self.announced.borrow().clone();
         if typed.is_empty() {
-            [forwarded, self.get()].concat()
+            [forwarded, self.bound()].concat()
         } else {
             typed
         }
@@ -103,7 +103,7 @@ impl Listening {
     }
 
     /// Waits until the listen addresses satisfy `is_ready`, or the time is up.
-    pub async fn until(&self, is_ready: impl Fn(&[String]) -> bool, at_most: Duration) {
+    pub async fn wait_until(&self, is_ready: impl Fn(&[String]) -> bool, at_most: Duration) {
         let mut changes = self.bound.subscribe();
         let ready = changes.wait_for(|addresses| is_ready(addresses));
         let _ = tokio::time::timeout(at_most, ready).await;
@@ -134,16 +134,16 @@ pub struct Bridge {
     network: mpsc::Sender<NetworkCommand>,
     couriers: Couriers,
     courier: Option<Courier>,
-    listening: Listening,
+    listening: NodeAddresses,
     links: HashSet<Link>,
     /// The links that others began through a market, until they have proved themselves.
     market_callers: HashSet<Link>,
     /// The link of each request of ours that has no outcome yet.
     requests: HashMap<OutboundId, Link>,
     /// The number of the current engine within this process.
-    engine: u64,
+    engine_number: u64,
     /// Rate-limits the warning about oversized messages.
-    too_large: LogLimiter,
+    oversize_warnings: LogLimiter,
 }
 
 impl Bridge {
@@ -151,7 +151,7 @@ impl Bridge {
     #[must_use]
     pub fn new(
         network: mpsc::Sender<NetworkCommand>,
-        listening: Listening,
+        listening: NodeAddresses,
         couriers: Couriers,
     ) -> Self {
         Self {
@@ -162,24 +162,24 @@ impl Bridge {
             links: HashSet::new(),
             market_callers: HashSet::new(),
             requests: HashMap::new(),
-            engine: 0,
-            too_large: LogLimiter::default(),
+            engine_number: 0,
+            oversize_warnings: LogLimiter::default(),
         }
     }
 
     /// Notes that a new engine has started, so that replies to the previous one are dropped.
-    pub fn begin(&mut self) {
-        self.engine += 1;
+    pub fn attach_engine(&mut self) {
+        self.engine_number += 1;
     }
 
     /// The addresses that peers are given.
     #[must_use]
-    pub fn listening(&self) -> Vec<String> {
-        self.listening.told()
+    pub fn advertised_addresses(&self) -> Vec<String> {
+        self.listening.advertised()
     }
 
     /// Finds the lane and the size of a network event.
-    pub(crate) fn arrival(&self, event: &NetworkEvent) -> Arrival {
+    pub(crate) fn classify_network_event(&self, event: &NetworkEvent) -> Arrival {
         let (lane, size_bytes) = match event {
             NetworkEvent::LinkUp { link, .. } | NetworkEvent::LinkDown { link } => {
                 (Lane::Link(*link), 0)
@@ -195,7 +195,7 @@ impl Bridge {
     }
 
     /// Finds the lane and the size of a courier's event.
-    pub(crate) fn courier_arrival(&self, event: &Event) -> Arrival {
+    pub(crate) fn classify_courier_event(&self, event: &Event) -> Arrival {
         let (lane, size_bytes) = match event {
             Event::LinkUp { link, .. }
             | Event::CalledAtBox { link, .. }
@@ -219,7 +219,7 @@ impl Bridge {
     }
 
     /// Updates the open requests and links for a courier's event, and returns it unchanged.
-    pub(crate) fn courier_event(&mut self, event: Event) -> Event {
+    pub(crate) fn track_courier_event(&mut self, event: Event) -> Event {
         match &event {
             Event::Answered { outbound_id, .. } | Event::Failed { outbound_id } => {
                 self.requests.remove(outbound_id);
@@ -232,16 +232,20 @@ impl Bridge {
     }
 
     /// Translates a network event. Returns `None` if it does not concern the running engine.
-    pub fn event(&mut self, event: NetworkEvent, engine_runs: bool) -> Option<Event> {
+    pub fn translate_network_event(
+        &mut self,
+        event: NetworkEvent,
+        engine_runs: bool,
+    ) -> Option<Event> {
         let event = match event {
             NetworkEvent::Listening { addresses } => {
                 self.listening.bound.send_replace(addresses);
                 Event::Listening {
-                    addresses: self.listening.told(),
+                    addresses: self.listening.advertised(),
                 }
             }
             NetworkEvent::Changed => {
-                self.tell_courier(Order::NetworkChanged);
+                self.send_to_courier(Order::NetworkChanged);
                 Event::NetworkChanged
             }
             NetworkEvent::LinkUp {
@@ -255,9 +259,10 @@ impl Bridge {
                 }
 
                 self.links.insert(link);
-                let outbound_id = dialled.and_then(|outbound_id| self.ours(outbound_id));
+                let outbound_id =
+                    dialled.and_then(|outbound_id| self.untag_if_current(outbound_id));
                 if let Some(outbound_id) = outbound_id {
-                    self.tell_courier(Order::Dialled {
+                    self.send_to_courier(Order::Dialled {
                         outbound_id,
                         is_up: true,
                     });
@@ -281,9 +286,9 @@ impl Bridge {
                 reason,
             } => {
                 tracing::debug!(?reason, "a dial came to nothing");
-                let outbound_id = self.ours(outbound_id)?;
+                let outbound_id = self.untag_if_current(outbound_id)?;
                 // A courier may still reach the peer through a market, so it reports the outcome.
-                let has_courier = self.tell_courier(Order::Dialled {
+                let has_courier = self.send_to_courier(Order::Dialled {
                     outbound_id,
                     is_up: false,
                 });
@@ -314,7 +319,7 @@ impl Bridge {
                 announced_bytes,
                 ..
             } => {
-                if let Some(times) = self.too_large.count() {
+                if let Some(times) = self.oversize_warnings.record_occurrence() {
                     tracing::warn!(
                         ?channel,
                         announced_bytes,
@@ -327,7 +332,7 @@ impl Bridge {
             NetworkEvent::Answered { outbound_id, bytes } => {
                 self.requests.remove(&outbound_id);
                 Event::Answered {
-                    outbound_id: self.ours(outbound_id)?,
+                    outbound_id: self.untag_if_current(outbound_id)?,
                     bytes: bytes.into_bytes(),
                 }
             }
@@ -338,7 +343,7 @@ impl Bridge {
                 self.requests.remove(&outbound_id);
                 tracing::debug!(?reason, "a request got no answer");
                 Event::Failed {
-                    outbound_id: self.ours(outbound_id)?,
+                    outbound_id: self.untag_if_current(outbound_id)?,
                 }
             }
             NetworkEvent::Hint { topic, bytes } => Event::Hint { topic, bytes },
@@ -347,8 +352,8 @@ impl Bridge {
     }
 
     /// Hands an errand to the courier, and the direct addresses of a dial to the network.
-    pub(crate) fn errand(&mut self, errand: Errand) {
-        if let Errand::Dial {
+    pub(crate) fn dispatch_errand(&mut self, errand: MarketAction) {
+        if let MarketAction::Dial {
             outbound_id,
             addresses,
             ..
@@ -367,12 +372,12 @@ impl Bridge {
     }
 
     /// The courier's next event, if one waits.
-    pub(crate) fn waiting_from_courier(&mut self) -> Option<Event> {
+    pub(crate) fn try_recv_from_courier(&mut self) -> Option<Event> {
         self.courier.as_mut()?.events.try_recv().ok()
     }
 
     /// Waits for the courier's next event. `None` if the courier has failed.
-    pub(crate) async fn next_from_courier(&mut self) -> Option<Event> {
+    pub(crate) async fn recv_from_courier(&mut self) -> Option<Event> {
         match &mut self.courier {
             Some(courier) => courier.events.recv().await,
             None => std::future::pending().await,
@@ -380,7 +385,7 @@ impl Bridge {
     }
 
     /// Sends an order to the courier. Returns `false` if there is none.
-    fn tell_courier(&self, order: Order) -> bool {
+    fn send_to_courier(&self, order: Order) -> bool {
         let Some(courier) = &self.courier else {
             return false;
         };
@@ -397,12 +402,12 @@ impl Bridge {
             self.send(NetworkCommand::Close { link });
         }
         self.send(NetworkCommand::Subscribe { topics: Vec::new() });
-        self.engine += 1;
+        self.engine_number += 1;
     }
 
     /// Removes the engine's number from an id. Returns `None` if an earlier engine created it.
-    fn ours(&self, outbound_id: OutboundId) -> Option<OutboundId> {
-        if outbound_id.0 >> OUTBOUND_BITS != self.engine {
+    fn untag_if_current(&self, outbound_id: OutboundId) -> Option<OutboundId> {
+        if outbound_id.0 >> OUTBOUND_BITS != self.engine_number {
             return None;
         }
         Some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
@@ -443,7 +448,7 @@ impl Bridge {
             }
             direct => return self.send_direct(direct),
         };
-        self.tell_courier(Order::Command(command));
+        self.send_to_courier(Order::Command(command));
     }
 
     /// Tags the outbound id for the current engine. It may block while the swarm is behind, which
@@ -453,7 +458,7 @@ impl Bridge {
         if let NetworkCommand::Dial { outbound_id, .. }
         | NetworkCommand::Request { outbound_id, .. } = &mut command
         {
-            let tag = self.engine << OUTBOUND_BITS;
+            let tag = self.engine_number << OUTBOUND_BITS;
             *outbound_id = OutboundId(tag | (outbound_id.0 & OUTBOUND_MASK));
         }
 
@@ -469,7 +474,7 @@ impl Bridge {
 
 #[cfg(test)]
 mod tests {
-    use allod_core::market::clients::Clients;
+    use allod_core::market::client_pool::ClientPool;
 
     use super::*;
 
@@ -480,10 +485,10 @@ mod tests {
             .unwrap();
         let couriers = Couriers::new(
             runtime.handle().clone(),
-            Clients::new(allod_core::computer::COMPUTER, Default::default()),
+            ClientPool::new(allod_core::computer::COMPUTER, Default::default()),
         );
         (
-            Bridge::new(network, Listening::default(), couriers),
+            Bridge::new(network, NodeAddresses::default(), couriers),
             commands,
         )
     }
@@ -503,7 +508,7 @@ mod tests {
                     channel,
                     announced_bytes: u32::MAX,
                 };
-                assert!(bridge.event(event, true).is_none());
+                assert!(bridge.translate_network_event(event, true).is_none());
             }
         });
         let text = std::fs::read_to_string(log).unwrap();
@@ -514,7 +519,7 @@ mod tests {
     fn an_engine_that_ends_closes_the_links_that_are_there_and_no_others() {
         let (mut bridge, mut commands) = bridge();
         for link in [1, 2].map(Link) {
-            bridge.event(
+            bridge.translate_network_event(
                 NetworkEvent::LinkUp {
                     link,
                     dialled: None,
@@ -524,7 +529,7 @@ mod tests {
             );
         }
 
-        bridge.event(NetworkEvent::LinkDown { link: Link(1) }, true);
+        bridge.translate_network_event(NetworkEvent::LinkDown { link: Link(1) }, true);
         bridge.close_all();
         assert!(matches!(
             commands.try_recv(),
@@ -538,7 +543,7 @@ mod tests {
     #[test]
     fn an_answer_takes_the_turn_of_the_link_that_was_asked() {
         let (mut bridge, mut commands) = bridge();
-        bridge.begin();
+        bridge.attach_engine();
         let channel = allod_network::Channel::Session;
         bridge.send(NetworkCommand::Request {
             outbound_id: OutboundId(1),
@@ -554,8 +559,11 @@ mod tests {
             outbound_id,
             bytes: Vec::new().into(),
         };
-        assert_eq!(bridge.arrival(&answer).lane, Lane::Link(Link(7)));
-        bridge.event(answer, true);
+        assert_eq!(
+            bridge.classify_network_event(&answer).lane,
+            Lane::Link(Link(7))
+        );
+        bridge.translate_network_event(answer, true);
         assert!(bridge.requests.is_empty());
     }
 }

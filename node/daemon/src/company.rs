@@ -13,7 +13,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
-    system::until_reached,
+    system::run_until_flag,
 };
 use allod_protocol::{
     peer::petname::EVERYBODY,
@@ -37,13 +37,13 @@ const PUBLISHED_WITHIN: Duration = Duration::from_secs(60);
 /// time.
 const FOUNDED_WITHIN: Duration = Duration::from_secs(10);
 /// The interval at which a waiting caller polls.
-const PAUSE: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// One node's part in its company. It does nothing on a local store.
 #[derive(Default)]
 pub struct Company {
     /// How many rounds were asked for.
-    asked: watch::Sender<u64>,
+    rounds_requested: watch::Sender<u64>,
     progress: watch::Sender<Progress>,
 }
 
@@ -56,18 +56,18 @@ struct Progress {
     /// Whether the first shard has yet to publish what the company had before it was moved.
     awaits_first_shard: bool,
     /// How often another shard's change has won against ours.
-    losses: u64,
+    conflict_count: u64,
     /// For each item that lost a conflict, the count of conflicts after its last loss.
-    lost: BTreeMap<String, u64>,
+    last_conflicts: BTreeMap<String, u64>,
     /// Why no round ends, if waiting won't help.
     damage: Option<Failure>,
 }
 
 impl Company {
     /// Publishes and adopts until the node stops.
-    pub async fn keep_agreeing(self: Arc<Self>, node: Arc<Node>) {
+    pub async fn run_sync(self: Arc<Self>, node: Arc<Node>) {
         let Some(shard) = &node.shard else { return };
-        until_reached(node.stopping(), rounds::run(&self, &node, shard)).await;
+        run_until_flag(node.stopping(), rounds::run(&self, &node, shard)).await;
     }
 
     /// Runs a command, once this shard has what the company shares. If the command changes some of
@@ -86,37 +86,40 @@ impl Company {
             return node.engine.run_erased(command).await;
         };
 
-        let is_price = matches!(command.bare(), AnyCommand::Give { peer, .. } if peer == EVERYBODY);
+        let is_price =
+            matches!(command.innermost(), AnyCommand::Give { peer, .. } if peer == EVERYBODY);
         let is_bulk = is_price
             || matches!(
-                command.bare(),
+                command.innermost(),
                 AnyCommand::Import { .. } | AnyCommand::UndoImport { .. }
             );
         if !matches!(command, AnyCommand::Status { .. }) {
-            self.current(node, shard).await?;
+            self.wait_until_current(node, shard).await?;
         }
         if is_price {
             // The same record may have been written through another shard a moment ago.
-            self.round().await.ok_or(NodeRefusal::CompanyUnread {})?;
+            self.request_round()
+                .await
+                .ok_or(NodeRefusal::CompanyUnread {})?;
         }
 
         let changed = ChangedNames::default();
-        let conflicts_before = self.progress.borrow().losses;
+        let conflicts_before = self.progress.borrow().conflict_count;
         let answer = node
             .engine
-            .run_erased(command.noting(Arc::clone(&changed)))
+            .run_erased(command.recording_changes_in(Arc::clone(&changed)))
             .await?;
         let Some(names) = changed.get().filter(|names| !names.is_empty()) else {
             return Ok(answer);
         };
 
         let version = self
-            .round()
+            .request_round()
             .await
             .ok_or(NodeRefusal::CompanyUnconfirmed {})?;
         let is_lost = |name: &&String| {
             let progress = self.progress.borrow();
-            let last_conflict = progress.lost.get(*name);
+            let last_conflict = progress.last_conflicts.get(*name);
             last_conflict.is_some_and(|count| *count > conflicts_before)
         };
 
@@ -130,24 +133,24 @@ impl Company {
         }
 
         if !is_bulk {
-            spread(shard, version).await;
+            wait_for_other_shards(shard, version).await;
         }
         Ok(answer)
     }
 
     /// Waits until this shard has what the company shares, also through a takeover or a fail-over
     /// of the database.
-    async fn current(&self, node: &Node, shard: &Shard) -> Result<(), Failure> {
+    async fn wait_until_current(&self, node: &Node, shard: &Shard) -> Result<(), Failure> {
         let began = Instant::now();
         while !shard.is_current() {
-            if shard.ended().is_some() || node.stages.engine_stopped.borrow().is_some() {
+            if shard.end_reason().is_some() || node.shutdown.engine_stopped.borrow().is_some() {
                 return Err(NodeRefusal::Stopping {}.into());
             }
             if self.progress.borrow().awaits_first_shard && began.elapsed() > FOUNDED_WITHIN {
                 return Err(NodeRefusal::CompanyNotShared {}.into());
             }
 
-            sleep(PAUSE).await;
+            sleep(POLL_INTERVAL).await;
             let damage = self.progress.borrow().damage.clone();
             if let Some(failure) = damage {
                 return Err(failure);
@@ -157,10 +160,10 @@ impl Company {
     }
 
     /// Waits for a round that begins from now on. Returns the company's version after it.
-    async fn round(&self) -> Option<i64> {
+    async fn request_round(&self) -> Option<i64> {
         let mut request_number = 0;
         let mut progress = self.progress.subscribe();
-        self.asked.send_modify(|requested| {
+        self.rounds_requested.send_modify(|requested| {
             *requested += 1;
             request_number = *requested;
         });
@@ -175,7 +178,7 @@ impl Company {
 
 /// Waits until no other shard serves without this version. After [`CURRENT_FOR`] none does,
 /// whatever it has reported.
-async fn spread(shard: &Arc<Shard>, version: i64) {
+async fn wait_for_other_shards(shard: &Arc<Shard>, version: i64) {
     // A writer that seems down may get its lease back at once, and still rely on what it read
     // before this version.
     let is_behind = |Member { row, .. }: &Member| {
@@ -187,15 +190,15 @@ async fn spread(shard: &Arc<Shard>, version: i64) {
             if !members.is_empty() && !members.iter().any(is_behind) {
                 return;
             }
-            sleep(PAUSE).await;
-            let _ = look(shard).await;
+            sleep(POLL_INTERVAL).await;
+            let _ = poll_database(shard).await;
         }
     };
     let _ = timeout(CURRENT_FOR, all_caught_up).await;
 }
 
 /// Reads the state of the company and of its shards from the database.
-async fn look(shard: &Arc<Shard>) -> Result<(), Failure> {
+async fn poll_database(shard: &Arc<Shard>) -> Result<(), Failure> {
     let shard = Arc::clone(shard);
-    blocking(move || Ok(shard.look()?)).await
+    blocking(move || Ok(shard.poll_shards()?)).await
 }

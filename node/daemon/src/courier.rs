@@ -3,8 +3,8 @@
 use allod_core::{
     computer::COMPUTER,
     market::{
-        clients::Clients,
-        courier::{EVENTS_WAITING, GOODBYE, Order, serve},
+        client_pool::ClientPool,
+        courier::{Order, PENDING_EVENTS_MAX, SHUTDOWN_TIMEOUT, serve},
     },
 };
 use allod_protocol::step::event::Event;
@@ -18,14 +18,14 @@ use tokio::{
 #[derive(Clone)]
 pub struct Couriers {
     runtime: Handle,
-    clients: Clients,
+    clients: ClientPool,
     /// Each courier holds a receiver.
     running: watch::Sender<()>,
 }
 
 impl Couriers {
     #[must_use]
-    pub fn new(runtime: Handle, clients: Clients) -> Self {
+    pub fn new(runtime: Handle, clients: ClientPool) -> Self {
         Self {
             runtime,
             clients,
@@ -35,14 +35,14 @@ impl Couriers {
 
     /// Waits until the courier of a stopped engine has closed its links, which takes at most a
     /// second.
-    pub async fn ended(&self) {
-        let _ = timeout(2 * GOODBYE, self.running.closed()).await;
+    pub async fn wait_until_ended(&self) {
+        let _ = timeout(2 * SHUTDOWN_TIMEOUT, self.running.closed()).await;
     }
 
     /// Spawns a courier's task.
     pub(crate) fn start(&self) -> Courier {
         let (order_sender, orders) = mpsc::unbounded_channel();
-        let (event_sender, events) = mpsc::channel(EVENTS_WAITING);
+        let (event_sender, events) = mpsc::channel(PENDING_EVENTS_MAX);
         let clients = self.clients.clone();
         let running = self.running.subscribe();
 

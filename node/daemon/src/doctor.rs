@@ -1,13 +1,13 @@
 //! The checks of `doctor` on a running node. Each covers a common problem and says how to fix it.
 
 use allod_api::{NodeReach, OutsideJson};
-use allod_core::{computer::blocking, disk_space::Space, doctor::Check, kind::KindWord};
+use allod_core::{computer::blocking, disk_space::DiskSpace, doctor::Check, kind::ConfiguredKind};
 use allod_home::{
-    config::port_of,
-    disk_reserve::Reserve,
-    doctor::{clock, disk, home, shard, vault},
+    config::preferred_port,
+    disk_reserve::DiskReserve,
+    doctor::{check_clock, check_disk, check_home, check_vault, shard},
 };
-use allod_network::{any_public, only_here, ports};
+use allod_network::{any_public, is_unreachable_from_outside, ports};
 use allod_platform::{process, rng};
 use allod_protocol::{
     model::{
@@ -27,7 +27,7 @@ use super::node::Node;
 
 /// A shard with more customers has only so many examined. Reading all rows and logs takes minutes,
 /// in which the engine would serve nobody.
-const SAMPLE: usize = 500;
+const SAMPLED_PEERS_MAX: usize = 500;
 
 /// Runs all checks.
 pub async fn examine(node: &Node) -> Vec<Check> {
@@ -35,11 +35,11 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         return examine_shard(node).await;
     }
 
-    let disk = disk(
-        Space::under(&node.home),
-        Reserve::of(&node.home).held_bytes(),
+    let disk = check_disk(
+        DiskSpace::measure(&node.home),
+        DiskReserve::for_home(&node.home).reserved_bytes(),
     );
-    let storage_checks = vec![vault(&node.vault_file), store(node).await, disk];
+    let storage_checks = vec![check_vault(&node.vault_file), check_store(node).await, disk];
     examine_serving(node, storage_checks, None).await
 }
 
@@ -54,18 +54,18 @@ async fn examine_shard(node: &Node) -> Vec<Check> {
     // A standby has no engine, and a writer's engine waits while the database is unreachable.
     tokio::select! {
         biased;
-        _ = node.lease.lapsed() => {}
+        _ = node.lease.wait_until_lapsed() => {}
         checks = examine_writer(node, database_checks.clone()) => return checks,
     }
 
     let role = if node.lease.is_standby() {
-        Check::ok("node", "doctor-standby")
+        Check::passed("node", "doctor-standby")
     } else {
-        Check::bad("node", "doctor-writer-waits")
+        Check::problem("node", "doctor-writer-waits")
     };
-    let mut checks = vec![home(&node.home)];
+    let mut checks = vec![check_home(&node.home)];
     checks.extend(database_checks);
-    checks.extend([clock(&node.home), memory(), role]);
+    checks.extend([check_clock(&node.home), check_memory(), role]);
     checks
 }
 
@@ -73,16 +73,17 @@ async fn examine_shard(node: &Node) -> Vec<Check> {
 async fn examine_writer(node: &Node, mut storage_checks: Vec<Check>) -> Vec<Check> {
     let first_peers = command::SomePeers {
         after: None,
-        limit: SAMPLE + 1,
+        limit: SAMPLED_PEERS_MAX + 1,
     };
     match node.engine.output(first_peers).await {
-        Ok(peers) if peers.len() > SAMPLE => {
-            let sampled = Check::ok("store", "doctor-shard-sampled").number("count", SAMPLE as u64);
+        Ok(peers) if peers.len() > SAMPLED_PEERS_MAX => {
+            let sampled = Check::passed("store", "doctor-shard-sampled")
+                .with_number("count", SAMPLED_PEERS_MAX as u64);
             storage_checks.push(sampled);
-            examine_serving(node, storage_checks, Some(&peers[..SAMPLE])).await
+            examine_serving(node, storage_checks, Some(&peers[..SAMPLED_PEERS_MAX])).await
         }
         _ => {
-            storage_checks.push(store(node).await);
+            storage_checks.push(check_store(node).await);
             examine_serving(node, storage_checks, None).await
         }
     }
@@ -100,23 +101,23 @@ async fn examine_serving(
         None => node.engine.output(command::Peers {}).await.ok(),
     };
     let known_peers = peers.as_deref().unwrap_or_default();
-    let bound = node.listening();
+    let bound = node.bound_addresses();
     let (reach, mut silent_markets) = node.reach().await;
     let reachability = check_reachability(node, known_peers, bound, reach, &silent_markets);
 
     // A company's silent markets are among the checks that it shares with Today and the metrics.
-    if node.settings.kind == KindWord::Vendor {
+    if node.settings.kind == ConfiguredKind::Company {
         silent_markets.clear();
     }
 
-    let mut checks = vec![home(&node.home)];
+    let mut checks = vec![check_home(&node.home)];
     checks.extend(storage_checks);
-    checks.push(logs(node, sample).await);
-    checks.push(clock(&node.home));
+    checks.push(check_logs(node, sample).await);
+    checks.push(check_clock(&node.home));
     checks.extend(reachability);
-    checks.extend(markets(&silent_markets, known_peers, reach));
-    checks.push(reached(peers.as_deref()));
-    checks.push(memory());
+    checks.extend(check_markets(&silent_markets, known_peers, reach));
+    checks.push(check_peers(peers.as_deref()));
+    checks.push(check_memory());
 
     let mut checks: Vec<Check> = checks
         .into_iter()
@@ -126,7 +127,10 @@ async fn examine_serving(
         // This finding gives the total of peers, which a sample does not show.
         checks.retain(|check| check.id != "doctor-peers-ok");
     }
-    checks.extend(untold(known_peers, node.clock.now().wall));
+    checks.extend(check_undelivered_revocations(
+        known_peers,
+        node.clock.now().wall,
+    ));
     checks
 }
 
@@ -141,14 +145,16 @@ fn check_reachability(
     let kind = node.settings.kind;
 
     // A company is never advised to take a port other than the one that it has, or had.
-    let advertised = peers.iter().flat_map(|peer| &peer.told_addresses);
-    let port = port_of(&bound)
-        .or_else(|| port_of(&node.settings.listen))
-        .or_else(|| port_of(advertised))
-        .unwrap_or_else(|| ports::free(&mut rng()));
+    let advertised = peers.iter().flat_map(|peer| &peer.announced_addresses);
+    let port = preferred_port(&bound)
+        .or_else(|| preferred_port(&node.settings.listen))
+        .or_else(|| preferred_port(advertised))
+        .unwrap_or_else(|| ports::choose_free(&mut rng()));
     let mut finding = match reach {
-        NodeReach::Market => Check::ok("reachability", "doctor-listen-market"),
-        NodeReach::Direct | NodeReach::None => listening(&bound, &node.announced(), kind, port),
+        NodeReach::Market => Check::passed("reachability", "doctor-listen-market"),
+        NodeReach::Direct | NodeReach::None => {
+            check_addresses(&bound, &node.announced(), kind, port)
+        }
     };
 
     // These two findings mean that no market of ours answers, so any other was named by an
@@ -158,12 +164,12 @@ fn check_reachability(
         .flat_map(|peer| &peer.markets)
         .any(|market| !silent_markets.contains(market));
     if shares_other_market && matches!(finding.id, "doctor-listen-here" | "doctor-listen-nearby") {
-        finding = Check::ok("reachability", "doctor-listen-named");
+        finding = Check::passed("reachability", "doctor-listen-named");
     }
 
     // Customers who know only an old address replace a finding that passes.
-    let moved = if kind == KindWord::Vendor {
-        left_behind(peers, &[bound, node.announced()].concat())
+    let moved = if kind == ConfiguredKind::Company {
+        check_moved(peers, &[bound, node.announced()].concat())
     } else {
         None
     };
@@ -173,7 +179,7 @@ fn check_reachability(
         Some(finding)
     };
 
-    let mut checks = with_evidence(finding, node.seen_from_outside(reach));
+    let mut checks = with_evidence(finding, node.outside_status(reach));
     checks.extend(moved);
     checks
 }
@@ -187,7 +193,7 @@ fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Ch
 
     let mut checks = Vec::new();
     if let Some(why) = outside.router_problem() {
-        checks.push(Check::bad(NAME, "node-not-forwarded").text("why", why));
+        checks.push(Check::problem(NAME, "node-not-forwarded").with_text("why", why));
     }
 
     let Some(finding) = finding else {
@@ -205,7 +211,7 @@ fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Ch
         checks.push(finding);
     }
 
-    let mut evidence = Check::ok(NAME, outside.message());
+    let mut evidence = Check::passed(NAME, outside.message_id());
     if let Some(at) = outside.reached {
         evidence.facts.push(("at", Fact::Time(at.0)));
     }
@@ -231,11 +237,11 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
         .filter(|(_, concern)| check_name(concern) == check.name)
         .take(NAMED_MAX)
     {
-        let (id, count) = concern.line();
+        let (id, count) = concern.message();
         findings.push(
-            Check::bad(check.name, id)
-                .text("peer", peer)
-                .number("count", count),
+            Check::problem(check.name, id)
+                .with_text("peer", peer)
+                .with_number("count", count),
         );
     }
 
@@ -246,28 +252,29 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
 }
 
 /// Reads the whole store, and reports damage.
-async fn store(node: &Node) -> Check {
+async fn check_store(node: &Node) -> Check {
     const NAME: &str = "store";
-    let state = node.engine.store().await;
+    let state = node.engine.store_state().await;
     match (node.engine.check_store().await, state) {
-        (Some(Ok(())), Some(state)) => Check::ok(NAME, "doctor-store-ok")
-            .text("engine", state.engine)
-            .number("bytes", state.size_bytes),
+        (Some(Ok(())), Some(state)) => Check::passed(NAME, "doctor-store-ok")
+            .with_text("engine", state.engine)
+            .with_number("bytes", state.size_bytes),
         (Some(Err(StoreFault::Damaged { .. })), _) if node.shard.is_some() => {
-            Check::bad(NAME, "node-database-damaged").text("column", "sealed")
+            Check::problem(NAME, "node-database-damaged").with_text("column", "sealed")
         }
         (Some(Err(StoreFault::Damaged { detail })), _) => {
-            Check::bad(NAME, "doctor-store-damaged").text("detail", detail)
+            Check::problem(NAME, "doctor-store-damaged").with_text("detail", detail)
         }
         (Some(Err(fault)), _) => {
-            Check::bad(NAME, "doctor-store-unreadable").text("detail", fault.to_string())
+            Check::problem(NAME, "doctor-store-unreadable").with_text("detail", fault.to_string())
         }
-        _ => Check::bad(NAME, "doctor-store-unreadable").text("detail", "the node is stopping"),
+        _ => Check::problem(NAME, "doctor-store-unreadable")
+            .with_text("detail", "the node is stopping"),
     }
 }
 
 /// Verifies the logs of the sampled peers, or of all.
-async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
+async fn check_logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
     // `None` stands for all peers at once.
     let peer_ids = match sample {
@@ -284,20 +291,25 @@ async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
                 gaps.extend(verified.gaps.into_iter().map(|(id, _)| id));
             }
             Err(failure) if failure.code == Code::Locked => {
-                return Check::bad(NAME, "doctor-logs-locked");
+                return Check::problem(NAME, "doctor-logs-locked");
             }
             Err(failure) => {
-                return Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id);
+                return Check::problem(NAME, "doctor-logs-failed").with_text("detail", failure.id);
             }
         }
     }
-    Check::of_logs(entries, &gaps)
+    Check::from_log_verification(entries, &gaps)
 }
 
 /// Checks that the addresses suit this kind of node. `port` is the one that the advice names.
-fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) -> Check {
+fn check_addresses(
+    bound: &[String],
+    announced: &[String],
+    kind: ConfiguredKind,
+    port: u16,
+) -> Check {
     const NAME: &str = "reachability";
-    let bad = |id| Check::bad(NAME, id).number("port", port.into());
+    let bad = |id| Check::problem(NAME, id).with_number("port", port.into());
     if bound.is_empty() {
         return bad("doctor-listen-none");
     }
@@ -309,20 +321,23 @@ fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) 
     };
     match kind {
         // This is the default: a person's node dials companies itself.
-        KindWord::Person if only_here(advertised) => Check::ok(NAME, "doctor-listen-here"),
-        KindWord::Vendor if only_here(advertised) => bad("doctor-listen-local"),
-        _ if only_here(bound) => bad("doctor-announce-local"),
-        _ if any_public(announced) => {
-            Check::ok(NAME, "doctor-announce-public").text("addresses", advertised.join(", "))
+        ConfiguredKind::Person if is_unreachable_from_outside(advertised) => {
+            Check::passed(NAME, "doctor-listen-here")
         }
-        _ if any_public(advertised) => Check::ok(NAME, "doctor-listen-public"),
-        KindWord::Person => Check::ok(NAME, "doctor-listen-nearby"),
-        KindWord::Vendor => bad("doctor-listen-private"),
+        ConfiguredKind::Company if is_unreachable_from_outside(advertised) => {
+            bad("doctor-listen-local")
+        }
+        _ if is_unreachable_from_outside(bound) => bad("doctor-announce-local"),
+        _ if any_public(announced) => Check::passed(NAME, "doctor-announce-public")
+            .with_text("addresses", advertised.join(", ")),
+        _ if any_public(advertised) => Check::passed(NAME, "doctor-listen-public"),
+        ConfiguredKind::Person => Check::passed(NAME, "doctor-listen-nearby"),
+        ConfiguredKind::Company => bad("doctor-listen-private"),
     }
 }
 
 /// Reports offline customers who know none of the `present` addresses.
-fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
+fn check_moved(peers: &[PeerView], present: &[String]) -> Option<Check> {
     // Those who share a market with us need no address.
     let outdated: Vec<&String> = peers
         .iter()
@@ -330,21 +345,22 @@ fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
         .filter_map(|peer| outdated_address(peer, present))
         .collect();
 
-    let check = Check::bad("reachability", "doctor-moved").text("address", *outdated.first()?);
-    Some(check.number("count", outdated.len() as u64))
+    let check =
+        Check::problem("reachability", "doctor-moved").with_text("address", *outdated.first()?);
+    Some(check.with_number("count", outdated.len() as u64))
 }
 
 /// The first address that a peer has for us, if it knows none of the `present` ones.
 fn outdated_address<'a>(peer: &'a PeerView, present: &[String]) -> Option<&'a String> {
     let host = |address: &str| address.split('/').nth(2).map(str::to_owned);
-    let first = peer.told_addresses.first()?;
+    let first = peer.announced_addresses.first()?;
 
     // A container bridge's address stays the same when the machine moves, but no customer dials it.
     let is_dialled = |address: &String| {
         host(address) == host(first) || any_public(std::slice::from_ref(address))
     };
     let knows_present = peer
-        .told_addresses
+        .announced_addresses
         .iter()
         .any(|address| is_dialled(address) && present.contains(address));
     if knows_present { None } else { Some(first) }
@@ -352,13 +368,15 @@ fn outdated_address<'a>(peer: &'a PeerView, present: &[String]) -> Option<&'a St
 
 /// Reports our markets that do not answer, the first peer that only a market could reach, and up to
 /// ten in all whose market we know.
-fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Check> {
+fn check_markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Check> {
     const NAME: &str = "markets";
     const PEERS_MAX: usize = 10;
 
     let mut checks: Vec<Check> = silent
         .iter()
-        .map(|market| Check::bad(NAME, "doctor-market-silent").text("market", market.as_str()))
+        .map(|market| {
+            Check::problem(NAME, "doctor-market-silent").with_text("market", market.as_str())
+        })
         .collect();
 
     // With a public address of ours, the peer calls us.
@@ -368,7 +386,9 @@ fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Ch
 
     let unreachable = peers
         .iter()
-        .filter(|peer| allod_app::peers::needs_market(peer, only_here(&peer.addresses)))
+        .filter(|peer| {
+            allod_app::peers::needs_market(peer, is_unreachable_from_outside(&peer.addresses))
+        })
         .enumerate()
         .filter(|(index, peer)| *index == 0 || !peer.other_markets.is_empty());
     for (_, peer) in unreachable.take(PEERS_MAX) {
@@ -377,9 +397,9 @@ fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Ch
             None => ("doctor-market-needed", ""),
         };
         checks.push(
-            Check::bad(NAME, id)
-                .text("peer", &peer.peer)
-                .text("market", market),
+            Check::problem(NAME, id)
+                .with_text("peer", &peer.peer)
+                .with_text("market", market),
         );
     }
     checks
@@ -387,9 +407,9 @@ fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Ch
 
 /// Reports the most serious problem with the peers, or else how many are online. `peers` is `None`
 /// while the node is locked.
-fn reached(peers: Option<&[PeerView]>) -> Check {
+fn check_peers(peers: Option<&[PeerView]>) -> Check {
     let Some(peers) = peers else {
-        return Check::bad("peers", "doctor-peers-locked");
+        return Check::problem("peers", "doctor-peers-locked");
     };
     if let Some(problem) = find_worst_peer_problem(peers) {
         return problem;
@@ -400,9 +420,9 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
         .iter()
         .filter(|peer| peer.state == PeerState::Paired)
         .count();
-    Check::ok("peers", "doctor-peers-ok")
-        .number("peers", paired as u64)
-        .number("online", online as u64)
+    Check::passed("peers", "doctor-peers-ok")
+        .with_number("peers", paired as u64)
+        .with_number("online", online as u64)
 }
 
 /// Looks for each kind of problem, from the most serious to the least.
@@ -417,12 +437,12 @@ fn find_worst_peer_problem(peers: &[PeerView]) -> Option<Check> {
     };
     let is_unreachable = |peer: &PeerView| is_offline(peer) && peer.last_problem.is_some();
 
-    doubted(peers, is_serious_doubt)
+    report_doubt(peers, is_serious_doubt)
         .or_else(|| report_peers(peers, "doctor-peers-older", is_ahead_of_us))
         .or_else(|| report_peers(peers, "doctor-peers-frozen", is_frozen))
         .or_else(|| report_restored(peers))
         .or_else(|| report_peers(peers, "doctor-peers-suspended", |peer| peer.suspended))
-        .or_else(|| doubted(peers, |_| true))
+        .or_else(|| report_doubt(peers, |_| true))
         .or_else(|| report_unrecognised(peers))
         .or_else(|| report_peers(peers, "doctor-peers-refused", has_refused))
         .or_else(|| report_peers(peers, "doctor-peers-waiting", is_unreachable))
@@ -442,33 +462,33 @@ fn report_peers(
     if names.is_empty() {
         return None;
     }
-    Some(Check::bad("peers", id).text("peers", names))
+    Some(Check::problem("peers", id).with_text("peers", names))
 }
 
 fn report_restored(peers: &[PeerView]) -> Option<Check> {
     let is_restored = |peer: &PeerView| peer.state == PeerState::Restored;
     let first = peers.iter().find(|peer| is_restored(peer))?;
     let check = report_peers(peers, "doctor-peers-restored", is_restored)?;
-    Some(check.text("peer", &first.peer))
+    Some(check.with_text("peer", &first.peer))
 }
 
 fn report_unrecognised(peers: &[PeerView]) -> Option<Check> {
     let first = peers
         .iter()
         .find(|peer| peer.unrecognised.is_some() && peer.state != PeerState::Closed)?;
-    Some(Check::bad("peers", "unrecognised-check").text("peer", &first.peer))
+    Some(Check::problem("peers", "unrecognised-check").with_text("peer", &first.peer))
 }
 
 /// A phone has no address, and is closed most of the time. What is sent to it waits at a market.
 fn is_phone(peer: &PeerView) -> bool {
-    peer.addresses.is_empty() && !peer.markets.is_empty() && peer.kind != Some(NodeKind::Vendor)
+    peer.addresses.is_empty() && !peer.markets.is_empty() && peer.kind != Some(NodeKind::Company)
 }
 
 /// Reports the offline peers that may still read what was revoked, also after the relationship has
 /// ended.
-fn untold(peers: &[PeerView], now: Timestamp) -> Option<Check> {
+fn check_undelivered_revocations(peers: &[PeerView], now: Timestamp) -> Option<Check> {
     let may_read = |peer: &&PeerView| {
-        let Some(untold) = &peer.untold else {
+        let Some(untold) = &peer.undelivered_revocations else {
             return false;
         };
         let awaits_phone = is_phone(peer) && untold.delivery == Delivery::Kept;
@@ -482,17 +502,17 @@ fn untold(peers: &[PeerView], now: Timestamp) -> Option<Check> {
         .map(|peer| &peer.peer)
         .join(", ");
     Some(
-        Check::bad("peers", "doctor-peers-untold")
-            .text("peers", names)
-            .text("peer", &first.peer),
+        Check::problem("peers", "doctor-peers-untold")
+            .with_text("peers", names)
+            .with_text("peer", &first.peer),
     )
 }
 
 /// Reports the first doubt about a peer's identity whose message id satisfies `is_relevant`.
-fn doubted(peers: &[PeerView], is_relevant: impl Fn(&str) -> bool) -> Option<Check> {
+fn report_doubt(peers: &[PeerView], is_relevant: impl Fn(&str) -> bool) -> Option<Check> {
     peers.iter().find_map(|peer| {
         let doubt = peer.doubts.iter().find(|doubt| is_relevant(doubt.id))?;
-        let mut check = Check::bad("peers", doubt.id).text("peer", &peer.peer);
+        let mut check = Check::problem("peers", doubt.id).with_text("peer", &peer.peer);
         check
             .facts
             .extend(doubt.at.map(|at| ("at", Fact::Time(at))));
@@ -500,14 +520,14 @@ fn doubted(peers: &[PeerView], is_relevant: impl Fn(&str) -> bool) -> Option<Che
     })
 }
 
-fn memory() -> Check {
+fn check_memory() -> Check {
     // Swapping is a small risk that depends on a system limit, so it is reported but passes.
-    let id = if process::memory_is_locked() {
+    let id = if process::is_memory_locked() {
         "doctor-memory-ok"
     } else {
         "doctor-memory-swappable"
     };
-    Check::ok("memory", id)
+    Check::passed("memory", id)
 }
 
 #[cfg(test)]
@@ -522,10 +542,10 @@ mod tests {
             peer("shop", PeerState::Frozen),
             peer("doctor", PeerState::Paired),
         ];
-        let check = reached(Some(&peers));
+        let check = check_peers(Some(&peers));
         assert_eq!((check.ok, check.id), (false, "doctor-peers-frozen"));
         assert_eq!(check.facts, [("peers", Fact::Text("shop".to_owned()))]);
-        assert!(reached(Some(&peers[2..])).ok);
+        assert!(check_peers(Some(&peers[2..])).ok);
     }
 
     #[test]
@@ -538,15 +558,15 @@ mod tests {
             concerns,
             ..peer("shop", PeerState::Paired)
         }];
-        let named = Check::bad("clock", "concern-clock-ahead")
-            .text("peer", "shop")
-            .number("count", 3);
+        let named = Check::problem("clock", "concern-clock-ahead")
+            .with_text("peer", "shop")
+            .with_number("count", 3);
         assert_eq!(
-            with_concerns(Check::ok("clock", "doctor-clock-ok"), &peers),
+            with_concerns(Check::passed("clock", "doctor-clock-ok"), &peers),
             [named]
         );
         assert_eq!(
-            with_concerns(reached(Some(&peers)), &peers)[0].id,
+            with_concerns(check_peers(Some(&peers)), &peers)[0].id,
             "concern-old-keys"
         );
     }
@@ -560,7 +580,7 @@ mod tests {
                 ..peer("Ben", PeerState::Paired)
             },
         ];
-        let check = reached(Some(&peers));
+        let check = check_peers(Some(&peers));
         assert_eq!((check.ok, check.id), (false, "doctor-peers-suspended"));
         assert_eq!(check.facts, [("peers", Fact::Text("Ben".to_owned()))]);
     }
@@ -576,16 +596,16 @@ mod tests {
             away("bank", "peer-unreachable"),
             away("shop", "peer-refused"),
         ];
-        let check = reached(Some(&peers));
+        let check = check_peers(Some(&peers));
         assert_eq!((check.ok, check.id), (false, "doctor-peers-refused"));
         assert_eq!(check.facts, [("peers", Fact::Text("shop".to_owned()))]);
-        assert_eq!(reached(Some(&peers[..1])).id, "doctor-peers-waiting");
+        assert_eq!(check_peers(Some(&peers[..1])).id, "doctor-peers-waiting");
     }
 
     #[test]
     fn a_revocation_that_has_not_arrived_is_named_after_the_end_until_the_copy_expires() {
         let at = Timestamp::from_millis;
-        let waiting = command::Untold {
+        let waiting = command::UndeliveredRevocations {
             selectors: Vec::new(),
             ended: at(0),
             since: at(0),
@@ -603,16 +623,16 @@ mod tests {
             },
             PeerView {
                 online: false,
-                untold: Some(waiting),
+                undelivered_revocations: Some(waiting),
                 ..peer("shop", PeerState::Closed)
             },
         ];
 
-        let named = Check::bad("peers", "doctor-peers-untold")
-            .text("peers", "shop")
-            .text("peer", "shop");
-        assert_eq!(untold(&peers, at(9)), Some(named));
-        assert_eq!(untold(&peers, at(10)), None);
+        let named = Check::problem("peers", "doctor-peers-untold")
+            .with_text("peers", "shop")
+            .with_text("peer", "shop");
+        assert_eq!(check_undelivered_revocations(&peers, at(9)), Some(named));
+        assert_eq!(check_undelivered_revocations(&peers, at(10)), None);
     }
 
     #[test]
@@ -623,21 +643,21 @@ mod tests {
             markets: vec![MarketUrl::parse("market.example").unwrap()],
             ..peer("Ana", PeerState::Paired)
         };
-        assert!(reached(Some(&[phone])).ok);
+        assert!(check_peers(Some(&[phone])).ok);
     }
 
     #[test]
     fn the_new_market_of_a_company_is_offered_unless_a_direct_connection_works() {
-        use allod_app::peers::{Dials, needs_market, offers_markets};
+        use allod_app::peers::{DialAbility, needs_market, offers_markets};
 
         let shop = PeerView {
-            kind: Some(NodeKind::Vendor),
+            kind: Some(NodeKind::Company),
             addresses: vec!["/dns/shop.example/tcp/1".to_owned()],
             markets: vec![MarketUrl::parse("old.example").unwrap()],
             other_markets: vec![MarketUrl::parse("new.example").unwrap()],
             ..peer("shop", PeerState::Paired)
         };
-        assert!(!offers_markets(&shop, Dials::Addresses));
+        assert!(!offers_markets(&shop, DialAbility::Addresses));
 
         let away = PeerView {
             online: false,
@@ -645,14 +665,15 @@ mod tests {
             ..shop
         };
         assert!(
-            offers_markets(&away, Dials::OnlyMarkets) && !offers_markets(&away, Dials::Addresses)
+            offers_markets(&away, DialAbility::OnlyMarkets)
+                && !offers_markets(&away, DialAbility::Addresses)
         );
 
         let missed = PeerView {
             last_problem: Some(("peer-unreachable", Timestamp::from_millis(0))),
             ..away
         };
-        assert!(offers_markets(&missed, Dials::Addresses) && needs_market(&missed, false));
+        assert!(offers_markets(&missed, DialAbility::Addresses) && needs_market(&missed, false));
     }
 
     #[test]
@@ -671,10 +692,10 @@ mod tests {
             ),
         ] {
             assert_eq!(
-                listening(
+                check_addresses(
                     &[bound.to_owned()],
                     &[announced.to_owned()],
-                    KindWord::Vendor,
+                    ConfiguredKind::Company,
                     1
                 )
                 .id,
@@ -689,7 +710,7 @@ mod tests {
         let at = |host: &str| format!("/ip4/{host}/tcp/1");
         let told = |hosts: &[&str], state| PeerView {
             online: false,
-            told_addresses: hosts.iter().copied().map(at).collect(),
+            announced_addresses: hosts.iter().copied().map(at).collect(),
             ..peer("Ana", state)
         };
         let peers = [
@@ -700,7 +721,7 @@ mod tests {
             told(&[], PeerState::Paired),
         ];
         let present = ["203.0.113.8", "172.17.0.1"].map(at);
-        let facts = left_behind(&peers, &present).unwrap().facts;
+        let facts = check_moved(&peers, &present).unwrap().facts;
         assert_eq!(
             facts,
             [
@@ -708,13 +729,13 @@ mod tests {
                 ("count", Fact::Number(2))
             ]
         );
-        assert_eq!(left_behind(&peers[2..], &present), None);
+        assert_eq!(check_moved(&peers[2..], &present), None);
     }
 
     #[test]
     fn a_node_that_only_this_machine_or_its_network_reaches_is_told() {
         let looked_at = |list: &[&str], kind| {
-            let check = listening(
+            let check = check_addresses(
                 &list
                     .iter()
                     .map(|text| (*text).to_owned())
@@ -731,7 +752,7 @@ mod tests {
             "/ip6/::1/tcp/1",
             "/ip6/fe80::1/tcp/1",
         ];
-        for kind in [KindWord::Person, KindWord::Vendor] {
+        for kind in [ConfiguredKind::Person, ConfiguredKind::Company] {
             assert_eq!(looked_at(&[], kind), (false, "doctor-listen-none"));
             let public = ["/ip4/192.168.1.2/tcp/1", "/ip4/203.0.113.7/tcp/1"];
             assert_eq!(looked_at(&public, kind), (true, "doctor-listen-public"));
@@ -745,20 +766,20 @@ mod tests {
         ] {
             let addresses = [unseen[0], private];
             assert_eq!(
-                looked_at(&addresses, KindWord::Vendor),
+                looked_at(&addresses, ConfiguredKind::Company),
                 (false, "doctor-listen-private")
             );
             assert_eq!(
-                looked_at(&addresses, KindWord::Person),
+                looked_at(&addresses, ConfiguredKind::Person),
                 (true, "doctor-listen-nearby")
             );
         }
         assert_eq!(
-            looked_at(&unseen, KindWord::Vendor),
+            looked_at(&unseen, ConfiguredKind::Company),
             (false, "doctor-listen-local")
         );
         assert_eq!(
-            looked_at(&unseen, KindWord::Person),
+            looked_at(&unseen, ConfiguredKind::Person),
             (true, "doctor-listen-here")
         );
     }

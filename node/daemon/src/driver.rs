@@ -22,10 +22,10 @@
 //! no job runs and no customer is heard.
 
 mod exit;
+mod fair_queue;
 mod input;
 mod snapshot;
 mod trace;
-mod turns;
 
 use std::{
     collections::HashMap,
@@ -44,7 +44,7 @@ use allod_core::{
     lease::Lease,
     limits::{BATCH_EVENTS_MAX, ORDERS_MAX, TICKETS_MAX},
 };
-use allod_home::{clock::Clock, disk_reserve::Reserve, vault_file, vault_file::VaultFile};
+use allod_home::{clock::Clock, disk_reserve::DiskReserve, vault_file, vault_file::VaultFile};
 use allod_network::{NetworkCommand, NetworkEvent};
 use allod_platform::process;
 use allod_protocol::{
@@ -53,7 +53,7 @@ use allod_protocol::{
         command::{Answer, AnyCommand, AnyOutput, Ticket},
         effect::{Effect, Message},
         event::Event,
-        store::{Counted, Store, StoreFault, View},
+        store::{CheckProgress, Store, StoreFault, View},
         table::Table,
     },
 };
@@ -66,7 +66,7 @@ use tokio::{
 use zeroize::Zeroizing;
 
 pub use self::exit::ThreadExit;
-use self::{input::Input, snapshot::Snapshot, turns::Turns};
+use self::{fair_queue::FairQueue, input::Input, snapshot::Snapshot};
 use super::{
     bridge::Bridge,
     engine::{Machine, Opener},
@@ -85,8 +85,8 @@ pub struct Driver {
     pub clock: Clock,
     pub rng: Box<dyn CryptoRng + Send>,
     pub vault_file: Arc<VaultFile>,
-    pub room: DiskWatch,
-    pub reserve: Reserve,
+    pub disk_watch: DiskWatch,
+    pub reserve: DiskReserve,
     pub gate: Arc<Gate>,
     pub lease: Lease,
 }
@@ -120,20 +120,20 @@ impl Driver {
         runtime: Handle,
         exit_sender: oneshot::Sender<ThreadExit>,
     ) {
-        let mut running = Running {
+        let mut running = EngineThread {
             machine: None,
             driver: self,
             orders,
             runtime,
             tickets: HashMap::new(),
             next_ticket: 0,
-            source: 0,
-            counted: Counted::SoFar,
-            stirred: Duration::ZERO,
-            rests: 0,
+            last_source: 0,
+            counted: CheckProgress::Unfinished,
+            last_input_at: Duration::ZERO,
+            memory_trims: 0,
             deferred: None,
-            turns: Turns::new(),
-            courier_turns: Turns::new(),
+            network_queue: FairQueue::new(),
+            courier_queue: FairQueue::new(),
             snapshots: Vec::new(),
         };
 
@@ -142,7 +142,7 @@ impl Driver {
             Ok(Ok(stop_reply)) => (ThreadExit::Stopped, Some(stop_reply)),
             Ok(Err(exit @ (ThreadExit::Store(_) | ThreadExit::Vault(_)))) => {
                 // If the shard was lost, that is the cause of the fault.
-                let shard_end = running.driver.lease.ended();
+                let shard_end = running.driver.lease.end_reason();
                 (shard_end.map_or(exit, ThreadExit::Shard), None)
             }
             Ok(Err(exit)) => (exit, None),
@@ -163,7 +163,7 @@ impl Driver {
 }
 
 /// The state of the running thread.
-struct Running {
+struct EngineThread {
     machine: Option<Box<dyn Machine>>,
     driver: Driver,
     orders: mpsc::Receiver<Order>,
@@ -172,45 +172,45 @@ struct Running {
     next_ticket: u64,
     /// Which of orders, network and courier was asked last. They take turns, so that none starves
     /// another.
-    source: usize,
+    last_source: usize,
     /// Whether the store is still verifying itself after an unclean shutdown.
-    counted: Counted,
+    counted: CheckProgress,
     /// When the last input came, on the monotonic clock.
-    stirred: Duration,
+    last_input_at: Duration,
     /// How often freed memory was returned since then.
-    rests: usize,
+    memory_trims: usize,
     /// What came just as the shard fell behind its company. It is boxed, since the unused bytes of
     /// a large `None` would carry what was on the stack past a lock.
     deferred: Option<Box<Input>>,
-    turns: Turns<NetworkEvent>,
-    courier_turns: Turns<Event>,
+    network_queue: FairQueue<NetworkEvent>,
+    courier_queue: FairQueue<Event>,
     /// The backups that are under way.
     snapshots: Vec<Snapshot>,
 }
 
-impl Running {
+impl EngineThread {
     /// Runs until it is ordered to stop, and returns the channel on which that caller waits.
     fn run(&mut self) -> Result<oneshot::Sender<()>, ThreadExit> {
         loop {
-            match self.turn()? {
+            match self.run_batch()? {
                 None => {}
-                Some(Order::Stop { done }) => return self.close().map(|()| done),
-                Some(order) => self.control(order)?,
+                Some(Order::Stop { done }) => return self.close_engine().map(|()| done),
+                Some(order) => self.handle_control_order(order)?,
             }
         }
     }
 
     /// Runs one batch: waits for input, handles all that is queued, commits, and performs the
     /// effects. Returns any order that is not a command.
-    fn turn(&mut self) -> Result<Option<Order>, ThreadExit> {
-        if self.counted == Counted::SoFar {
-            self.counted = self.driver.store.count_on()?;
+    fn run_batch(&mut self) -> Result<Option<Order>, ThreadExit> {
+        if self.counted == CheckProgress::Unfinished {
+            self.counted = self.driver.store.continue_check()?;
         }
 
         let mut steps = Uncommitted::default();
-        let mut next = Some(self.next_allowed());
+        let mut next = Some(self.next_allowed_input());
         self.await_lease()?;
-        self.look_at_room(&mut steps)?;
+        self.check_disk_space(&mut steps)?;
 
         let mut event_count = 0;
         let mut control_order = None;
@@ -220,23 +220,27 @@ impl Running {
             let mut network_arrival = None;
             let mut courier_arrival = None;
             let event = match input {
-                Input::Order(Order::Command { command, reply }) => self.ticketed(command, reply),
+                Input::Order(Order::Command { command, reply }) => {
+                    self.issue_ticket(command, reply)
+                }
                 Input::Order(order) => {
                     control_order = Some(order);
                     None
                 }
                 Input::Network(event) => {
-                    network_arrival = Some(self.driver.bridge.arrival(&event));
-                    self.turns.follow(&event);
-                    self.driver.bridge.event(event, self.machine.is_some())
+                    network_arrival = Some(self.driver.bridge.classify_network_event(&event));
+                    self.network_queue.track_origin(&event);
+                    self.driver
+                        .bridge
+                        .translate_network_event(event, self.machine.is_some())
                 }
                 Input::Courier(event) => {
-                    courier_arrival = Some(self.driver.bridge.courier_arrival(&event));
-                    Some(self.driver.bridge.courier_event(event))
+                    courier_arrival = Some(self.driver.bridge.classify_courier_event(&event));
+                    Some(self.driver.bridge.track_courier_event(event))
                 }
                 Input::Tick => Some(Event::Tick),
                 Input::Idle => None,
-                Input::NobodyLeft => return Err(ThreadExit::Stopped),
+                Input::OrdersClosed => return Err(ThreadExit::Stopped),
                 Input::NetworkGone => return Err(ThreadExit::Network),
             };
 
@@ -248,24 +252,25 @@ impl Running {
             let previous_step_at =
                 std::mem::replace(&mut last_step_at, self.driver.clock.now().running);
             if let Some(arrival) = network_arrival {
-                self.turns.took(arrival, last_step_at - previous_step_at);
+                self.network_queue
+                    .charge(arrival, last_step_at - previous_step_at);
             } else if let Some(arrival) = courier_arrival {
-                self.courier_turns
-                    .took(arrival, last_step_at - previous_step_at);
+                self.courier_queue
+                    .charge(arrival, last_step_at - previous_step_at);
             }
 
             let has_capacity = event_count < BATCH_EVENTS_MAX
                 && last_step_at - began < BATCH_WITHIN
                 && !steps.is_full();
             next = if has_capacity && control_order.is_none() {
-                self.waiting()
+                self.try_next_input()
             } else {
                 None
             };
         }
 
-        self.finish(steps)?;
-        self.back_up_on(began)?;
+        self.commit_and_perform(steps)?;
+        self.advance_backups(began)?;
         Ok(control_order)
     }
 
@@ -280,13 +285,13 @@ impl Running {
 
     /// Refills the disk reserve, and tells the engine when the disk becomes or stops being nearly
     /// full or full.
-    fn look_at_room(&mut self, steps: &mut Uncommitted) -> Result<(), ThreadExit> {
+    fn check_disk_space(&mut self, steps: &mut Uncommitted) -> Result<(), ThreadExit> {
         self.driver.reserve.refill();
         if self.machine.is_some() {
-            for event in self.driver.room.news() {
+            for event in self.driver.disk_watch.poll() {
                 self.step(event, steps)?;
                 if steps.is_full() {
-                    self.finish(std::mem::take(steps))?;
+                    self.commit_and_perform(std::mem::take(steps))?;
                 }
             }
         }
@@ -295,7 +300,11 @@ impl Running {
 
     /// Registers a caller under a new ticket, and returns the event for its command. If the node is
     /// locked or busy, it refuses the caller and returns `None`.
-    fn ticketed(&mut self, command: AnyCommand, reply: Reply<Answer<AnyOutput>>) -> Option<Event> {
+    fn issue_ticket(
+        &mut self,
+        command: AnyCommand,
+        reply: Reply<Answer<AnyOutput>>,
+    ) -> Option<Event> {
         // Callers that disconnected, such as expired long polls, are dropped before a new one is
         // refused.
         if self.tickets.len() >= TICKETS_MAX {
@@ -333,14 +342,14 @@ impl Running {
     }
 
     /// Handles one event as a batch of its own.
-    fn step_alone(&mut self, event: Event) -> Result<(), ThreadExit> {
+    fn step_and_commit(&mut self, event: Event) -> Result<(), ThreadExit> {
         let mut steps = Uncommitted::default();
         self.step(event, &mut steps)?;
-        self.finish(steps)
+        self.commit_and_perform(steps)
     }
 
     /// Commits a batch, and then performs its effects.
-    fn finish(&mut self, steps: Uncommitted) -> Result<(), ThreadExit> {
+    fn commit_and_perform(&mut self, steps: Uncommitted) -> Result<(), ThreadExit> {
         let Driver {
             store,
             reserve,
@@ -352,7 +361,7 @@ impl Running {
 
         let committed = steps.commit(&event_buffer.changes, async |writes| {
             for snapshot in snapshots.iter_mut() {
-                snapshot.making.before_commit(&**store, writes)?;
+                snapshot.writer.before_commit(&**store, writes)?;
             }
 
             let released = reserve.release(writes.size_bytes() as u64);
@@ -361,9 +370,9 @@ impl Running {
 
             let changes_agents = writes
                 .writes()
-                .any(|(key, _)| Table::of(key) == Some(Table::Agents));
+                .any(|(key, _)| Table::from_key(key) == Some(Table::Agents));
             if changes_agents {
-                gate.follow(&**store)?;
+                gate.reload(&**store)?;
             }
             Ok(())
         });
@@ -383,8 +392,8 @@ impl Running {
             // An import causes an event for each field. Consecutive events wake the watchers only
             // once.
             let mut events = Vec::new();
-            while let Some(Effect::Happened(event)) =
-                effects.next_if(|next| matches!(next, Effect::Happened(_)))
+            while let Some(Effect::Notify(event)) =
+                effects.next_if(|next| matches!(next, Effect::Notify(_)))
             {
                 events.push(event);
             }
@@ -404,14 +413,14 @@ impl Running {
                     let _ = reply.send(outcome.map_err(Failure::from));
                 }
             }
-            Effect::Happened(happening) => self.driver.event_buffer.push([happening]),
+            Effect::Notify(happening) => self.driver.event_buffer.push([happening]),
             Effect::Send {
                 outbound_id,
                 link,
                 channel,
                 message,
             } => {
-                if let Some(bytes) = self.bytes_of(message)? {
+                if let Some(bytes) = self.encode_message(message)? {
                     self.driver.bridge.send(NetworkCommand::Request {
                         outbound_id,
                         link,
@@ -420,7 +429,7 @@ impl Running {
                     });
                 }
             }
-            Effect::Answer { exchange, message } => match self.bytes_of(message)? {
+            Effect::Answer { exchange, message } => match self.encode_message(message)? {
                 Some(bytes) => self
                     .driver
                     .bridge
@@ -447,10 +456,10 @@ impl Running {
                 .driver
                 .bridge
                 .send(NetworkCommand::Subscribe { topics }),
-            Effect::Market(errand) => self.driver.bridge.errand(errand),
+            Effect::Market(errand) => self.driver.bridge.dispatch_errand(errand),
             Effect::ReplaceVault => {
                 self.replace_vault()?;
-                self.step_alone(Event::VaultReplaced)?;
+                self.step_and_commit(Event::VaultReplaced)?;
             }
         }
         Ok(())
@@ -468,7 +477,7 @@ impl Running {
     }
 
     /// Encodes a message from what is durable, and confirms the lease before it may leave.
-    fn bytes_of(&mut self, message: Message) -> Result<Option<Vec<u8>>, ThreadExit> {
+    fn encode_message(&mut self, message: Message) -> Result<Option<Vec<u8>>, ThreadExit> {
         let Some(machine) = &mut self.machine else {
             return Ok(None);
         };
@@ -483,32 +492,32 @@ impl Running {
     }
 
     /// Carries out an order that is neither a command nor a stop.
-    fn control(&mut self, order: Order) -> Result<(), ThreadExit> {
+    fn handle_control_order(&mut self, order: Order) -> Result<(), ThreadExit> {
         match order {
             Order::Lock { done } => {
                 let locked = self.lock();
                 // This is called outside `lock`, so that it also overwrites the stack frames of
                 // `lock`.
                 process::clear_stack();
-                return tell(done, locked.map(Ok));
+                return send_outcome(done, locked.map(Ok));
             }
             Order::Unlock { open, done } => {
                 let opened = if self.machine.is_none() {
-                    self.open(open)
+                    self.open_engine(open)
                 } else {
                     Ok(())
                 };
                 self.driver.event_buffer.changes.wake_feed();
-                self.driver.event_buffer.changes.wake_own();
-                return tell(done, opened.map(Ok));
+                self.driver.event_buffer.changes.wake_own_data();
+                return send_outcome(done, opened.map(Ok));
             }
-            Order::Protect { passphrase, done } => {
-                return tell(done, self.protect(passphrase.as_ref()));
+            Order::ChangePassphrase { passphrase, done } => {
+                return send_outcome(done, self.change_passphrase(passphrase.as_ref()));
             }
             Order::Announce { done } => {
                 if self.machine.is_some() {
-                    self.step_alone(Event::Listening {
-                        addresses: self.driver.bridge.listening(),
+                    self.step_and_commit(Event::Listening {
+                        addresses: self.driver.bridge.advertised_addresses(),
                     })?;
                 }
                 let _ = done.send(());
@@ -532,7 +541,7 @@ impl Running {
                 file,
                 settings,
                 reply,
-            } => return self.backup(file, &settings, reply),
+            } => return self.start_backup(file, &settings, reply),
             Order::Command { .. } | Order::Stop { .. } => {
                 unreachable!("the turn and the loop take these")
             }
@@ -543,42 +552,46 @@ impl Running {
     /// Drops the engine, and fails all that waits for it.
     fn lock(&mut self) -> Result<(), ThreadExit> {
         // A backup that is under way holds its key, and may still hold the vault.
-        for Snapshot { making, reply } in self.snapshots.drain(..) {
+        for Snapshot {
+            writer: making,
+            reply,
+        } in self.snapshots.drain(..)
+        {
             drop(making);
             let _ = reply.send(Err(Refusal::Locked {}.into()));
         }
 
-        self.close()?;
+        self.close_engine()?;
         for (_, reply) in self.tickets.drain() {
             let _ = reply.send(Err(Refusal::Locked {}.into()));
         }
 
         self.driver.bridge.close_all();
-        self.courier_turns = Turns::new();
+        self.courier_queue = FairQueue::new();
         // The recent events name fields and peers, which a locked node must not reveal.
         self.driver.event_buffer.clear();
-        self.driver.event_buffer.changes.forget_records();
+        self.driver.event_buffer.changes.clear_record_changes();
         self.driver.event_buffer.changes.wake_feed();
         Ok(())
     }
 
     /// Changes the passphrase. The inner error goes to the caller, and the outer one ends the
     /// thread.
-    fn protect(
+    fn change_passphrase(
         &mut self,
         passphrase: Option<&Zeroizing<String>>,
     ) -> Result<Result<(), Failure>, ThreadExit> {
         let Some(machine) = &mut self.machine else {
             return Ok(Err(Refusal::Locked {}.into()));
         };
-        vault_file::protect(machine.vault(), passphrase, &mut *self.driver.rng);
+        vault_file::set_passphrase(machine.vault(), passphrase, &mut *self.driver.rng);
         // A failure ends the thread, since the vault in memory would be ahead of its file.
         self.replace_vault().map(Ok)
     }
 
     /// Lets the engine write its unsaved state, then drops it with all its keys.
-    fn close(&mut self) -> Result<(), ThreadExit> {
-        self.step_alone(Event::Closing)?;
+    fn close_engine(&mut self) -> Result<(), ThreadExit> {
+        self.step_and_commit(Event::Closing)?;
         self.machine = None;
         self.driver.gate.is_unlocked.store(false, Ordering::Relaxed);
         process::give_back_memory();
@@ -586,42 +599,42 @@ impl Running {
     }
 
     /// Starts an engine, commits its first step, and gives it the node's addresses.
-    fn open(&mut self, open: Opener) -> Result<(), ThreadExit> {
+    fn open_engine(&mut self, open: Opener) -> Result<(), ThreadExit> {
         let Driver {
             store,
             clock,
             rng,
             bridge,
-            room,
+            disk_watch: room,
             ..
         } = &mut self.driver;
         let store: &dyn View = &**store;
         let (machine, first_step) = open(store, clock.now(), &mut **rng)?;
 
-        bridge.begin();
-        room.begin();
+        bridge.attach_engine();
+        room.reset();
         self.machine = Some(machine);
         self.driver.gate.is_unlocked.store(true, Ordering::Relaxed);
 
         let mut steps = Uncommitted::default();
         steps.add(first_step);
-        self.finish(steps)?;
-        self.step_alone(Event::Listening {
-            addresses: self.driver.bridge.listening(),
+        self.commit_and_perform(steps)?;
+        self.step_and_commit(Event::Listening {
+            addresses: self.driver.bridge.advertised_addresses(),
         })
     }
 
     /// Fails all waiting commands.
     fn refuse_everyone(&mut self, exit: &ThreadExit) {
         for (_, reply) in self.tickets.drain() {
-            let _ = reply.send(Err(exit.after_handling()));
+            let _ = reply.send(Err(exit.failure_after_handling()));
         }
 
         self.orders.close();
         while let Ok(order) = self.orders.try_recv() {
             if let Order::Command { reply, .. } = order {
                 let failure = match self.driver.lease.confirm() {
-                    Ok(()) => exit.last_word(),
+                    Ok(()) => exit.to_failure(),
                     Err(lease_lost) => lease_lost,
                 };
                 let _ = reply.send(Err(failure));
@@ -631,7 +644,7 @@ impl Running {
 }
 
 /// Sends the outcome of an order to its caller, and passes on any error that ends the thread.
-fn tell<T>(
+fn send_outcome<T>(
     reply: Reply<T>,
     outcome: Result<Result<T, Failure>, ThreadExit>,
 ) -> Result<(), ThreadExit> {
@@ -645,7 +658,7 @@ fn tell<T>(
 
     let failure = match exit {
         ThreadExit::Store(StoreFault::Full) => NodeRefusal::StoppedFull {}.into(),
-        _ => exit.last_word(),
+        _ => exit.to_failure(),
     };
     let _ = reply.send(Err(failure));
     Err(exit)

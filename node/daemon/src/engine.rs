@@ -87,7 +87,7 @@ impl Machine for Host {
 pub fn make_opener(settings: &Settings) -> MakeOpener {
     let defaults = engine::Settings::new(&settings.name, settings.kind.into_kind());
     let settings = engine::Settings {
-        carrier: settings.carries(),
+        carrier: settings.forwards_hints(),
         ..defaults
     };
     Arc::new(move |vault| {

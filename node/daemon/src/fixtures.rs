@@ -24,7 +24,7 @@ use allod_protocol::{
     step::{
         command::{
             self, AnyCommand, Command, ImportCounts, ImportedView, Listing, NodeKind, PeerState,
-            PeerView, StatusView, Ticket, VerifiedView, WatchEvent, Written,
+            PeerView, StatusView, Ticket, VerifiedView, WatchEvent, WrittenField,
         },
         effect::{Effect, Message},
         event::Event,
@@ -93,7 +93,7 @@ impl Puppet {
                     step.writes.put(row_key(self.writes), bytes);
                     step.writes
                         .put(LATEST.to_vec(), self.writes.to_be_bytes().to_vec());
-                    step.effects.push(Effect::Happened(WatchEvent {
+                    step.effects.push(Effect::Notify(WatchEvent {
                         at: now.wall,
                         id: None,
                         event: "field_changed",
@@ -106,16 +106,16 @@ impl Puppet {
 
                     step.changed
                         .push(RecordChange::Record(item.path.record.clone()));
-                    written.push(Written {
+                    written.push(WrittenField {
                         path: item.path,
                         version: self.writes,
                         unchanged: false,
                         made_record: false,
                     });
                 }
-                Ok(command::Set::output(written))
+                Ok(command::Set::box_output(written))
             }
-            AnyCommand::Status { .. } => Ok(command::Status::output(StatusView {
+            AnyCommand::Status { .. } => Ok(command::Status::box_output(StatusView {
                 name: "alice".to_owned(),
                 kind: NodeKind::Person,
                 peers_paired: self.script.peers.lock().unwrap().len() as u64,
@@ -137,7 +137,7 @@ impl Puppet {
                     new: records,
                     ..ImportCounts::default()
                 };
-                Ok(command::Import::output(ImportedView {
+                Ok(command::Import::box_output(ImportedView {
                     counts,
                     ..ImportedView::default()
                 }))
@@ -153,18 +153,18 @@ impl Puppet {
                     .iter()
                     .map(|gap| (*gap, Vec::new()))
                     .collect();
-                Ok(view::Verify::output(VerifiedView {
+                Ok(view::Verify::box_output(VerifiedView {
                     ok: gaps.is_empty(),
                     entries: 0,
                     gaps,
                     heads: Vec::new(),
                 }))
             }
-            AnyCommand::Get { .. } => Ok(command::Get::output(Vec::new())),
-            AnyCommand::Peers { .. } => Ok(command::Peers::output(
+            AnyCommand::Get { .. } => Ok(command::Get::box_output(Vec::new())),
+            AnyCommand::Peers { .. } => Ok(command::Peers::box_output(
                 self.script.peers.lock().unwrap().clone(),
             )),
-            AnyCommand::List { .. } => Ok(command::List::output(Listing {
+            AnyCommand::List { .. } => Ok(command::List::box_output(Listing {
                 items: Vec::new(),
                 next: None,
             })),
@@ -177,21 +177,21 @@ impl Puppet {
                     outbound_id: OutboundId(5),
                     addresses: vec!["/ip4/192.0.2.1/tcp/1".to_owned()],
                 });
-                Ok(command::Sync::output(Vec::new()))
+                Ok(command::Sync::box_output(Vec::new()))
             }
             AnyCommand::Remove { .. } => {
                 self.vault
                     .begin_rotation(1, &mut rng())
                     .expect("one rotation a test");
                 step.effects.push(Effect::ReplaceVault);
-                Ok(command::Remove::output(1))
+                Ok(command::Remove::box_output(1))
             }
             AnyCommand::AwaitPairing { .. } => {
                 self.waiting.push(ticket);
                 return;
             }
             AnyCommand::CancelInvitations { .. } => panic!("a step that fails"),
-            _ => Ok(command::Rename::output(())),
+            _ => Ok(command::Rename::box_output(())),
         };
         step.effects.push(Effect::Reply {
             ticket,
@@ -287,7 +287,7 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         id: RelationshipId::from_bytes([7; 16]),
         peer: name.to_owned(),
         kind: None,
-        calls_itself: name.to_owned(),
+        announced_name: name.to_owned(),
         account: None,
         customer: None,
         self_named: false,
@@ -302,25 +302,25 @@ pub fn peer(name: &str, state: PeerState) -> PeerView {
         other_markets: Vec::new(),
         last_seen: None,
         lease_until: None,
-        theirs_seq: 0,
-        mine_seq: 0,
+        their_sequence: 0,
+        our_sequence: 0,
         queued: 0,
         due: 0,
         state,
         suspended: state == PeerState::Restored,
         knows_newer: false,
         may_hold_unlisted: false,
-        all_taken_back: None,
+        all_revoked_at: None,
         lost_box_at: None,
         needs_letters: false,
         doubts: Vec::new(),
         addresses: Vec::new(),
-        told_addresses: Vec::new(),
+        announced_addresses: Vec::new(),
         last_problem: None,
         unrecognised: None,
         next_visit: None,
         concerns: Vec::new(),
-        untold: None,
+        undelivered_revocations: None,
     }
 }
 

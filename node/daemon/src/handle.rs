@@ -5,7 +5,7 @@ use std::fs::File;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     lease::Lease,
-    system::typed,
+    system::downcast_answer,
 };
 use allod_home::{backup::BackupFile, config::Settings};
 use allod_protocol::{
@@ -38,7 +38,7 @@ pub enum Order {
     /// Starts an engine, unless one runs.
     Unlock { open: Opener, done: Reply<()> },
     /// Changes the passphrase, durably.
-    Protect {
+    ChangePassphrase {
         passphrase: Option<Zeroizing<String>>,
         done: Reply<()>,
     },
@@ -81,7 +81,7 @@ pub struct EngineHandle {
 impl EngineHandle {
     /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        typed(self.run_erased(command.erase()).await?)
+        downcast_answer(self.run_erased(command.into_any()).await?)
     }
 
     /// Runs a command, and returns only its output.
@@ -93,7 +93,7 @@ impl EngineHandle {
         &self,
         command: AnyCommand,
     ) -> Result<Answer<AnyOutput>, Failure> {
-        self.leased().await?;
+        self.require_lease().await?;
         let (reply, answer) = oneshot::channel();
         self.orders
             .try_send(Order::Command { command, reply })
@@ -105,7 +105,7 @@ impl EngineHandle {
 
         // The process may have been frozen since the engine answered, and its caller may be about
         // to send something.
-        self.leased()
+        self.require_lease()
             .await
             .map_err(|_| NodeRefusal::OutcomeUnknown {
                 cause: "shard".to_owned(),
@@ -115,35 +115,38 @@ impl EngineHandle {
 
     /// Locks the node, and returns when the keys are wiped.
     pub async fn lock(&self) -> Result<(), Failure> {
-        self.try_tell(|done| Order::Lock { done }).await
+        self.try_request(|done| Order::Lock { done }).await
     }
 
     /// Unlocks the node, and returns when the engine runs.
     pub async fn unlock(&self, open: Opener) -> Result<(), Failure> {
-        self.try_tell(|done| Order::Unlock { open, done }).await
+        self.try_request(|done| Order::Unlock { open, done }).await
     }
 
     /// Changes the passphrase. Fails while the node is locked.
-    pub async fn protect(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
-        self.try_tell(|done| Order::Protect { passphrase, done })
+    pub async fn change_passphrase(
+        &self,
+        passphrase: Option<Zeroizing<String>>,
+    ) -> Result<(), Failure> {
+        self.try_request(|done| Order::ChangePassphrase { passphrase, done })
             .await
     }
 
     /// Returns when the engine, if one runs, knows the addresses that peers are given now.
     pub(crate) async fn announce(&self) {
-        let _ = self.tell(|done| Order::Announce { done }).await;
+        let _ = self.request(|done| Order::Announce { done }).await;
     }
 
     /// The store's state. `None` if the thread is gone.
-    pub async fn store(&self) -> Option<StoreState> {
-        self.leased().await.ok()?;
-        self.tell(|reply| Order::Store { reply }).await
+    pub async fn store_state(&self) -> Option<StoreState> {
+        self.require_lease().await.ok()?;
+        self.request(|reply| Order::Store { reply }).await
     }
 
     /// Reads the whole store once. `None` if the thread is gone.
     pub(crate) async fn check_store(&self) -> Option<Result<(), StoreFault>> {
-        self.leased().await.ok()?;
-        self.tell(|reply| Order::CheckStore { reply }).await
+        self.require_lease().await.ok()?;
+        self.request(|reply| Order::CheckStore { reply }).await
     }
 
     /// Writes a backup into an empty file. Fails if the node is locked before its end.
@@ -152,37 +155,37 @@ impl EngineHandle {
         // is awaited here.
         self.run(Status {}).await?;
         let backup = self
-            .try_tell(|reply| Order::Backup {
+            .try_request(|reply| Order::Backup {
                 file,
                 settings,
                 reply,
             })
             .await?;
-        self.leased().await.map(|()| backup)
+        self.require_lease().await.map(|()| backup)
     }
 
     /// Ends the thread; returns when its store is closed.
     pub async fn stop(&self) {
-        let _ = self.tell(|done| Order::Stop { done }).await;
+        let _ = self.request(|done| Order::Stop { done }).await;
     }
 
     /// Waits for the shard's lease, and fails if it is lost for good.
-    async fn leased(&self) -> Result<(), Failure> {
-        if self.lease.held().await {
+    async fn require_lease(&self) -> Result<(), Failure> {
+        if self.lease.wait_until_held().await {
             Ok(())
         } else {
             self.lease.confirm()
         }
     }
 
-    async fn try_tell<T>(&self, order: impl FnOnce(Reply<T>) -> Order) -> Result<T, Failure> {
-        self.tell(order)
+    async fn try_request<T>(&self, order: impl FnOnce(Reply<T>) -> Order) -> Result<T, Failure> {
+        self.request(order)
             .await
             .unwrap_or_else(|| Err(NodeRefusal::Stopping {}.into()))
     }
 
     /// Sends an order and waits for its reply. Returns `None` if the thread is gone.
-    async fn tell<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Option<T> {
+    async fn request<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Option<T> {
         let (reply, answer) = oneshot::channel();
         self.orders.send(order(reply)).await.ok()?;
         answer.await.ok()

@@ -10,7 +10,7 @@ use allod_core::{
     limits::{FILES_MIN, FILES_WANTED},
 };
 use allod_home::clock;
-use allod_platform::process::{allow_files, keep_out_others, lock_memory, map_large_buffers};
+use allod_platform::process::{allow_files, lock_memory, map_large_buffers, protect_memory};
 
 /// TLS libraries write the secrets of every connection to the file that this variable names.
 const KEY_LOG: &str = "SSLKEYLOGFILE";
@@ -19,7 +19,7 @@ const KEY_LOG: &str = "SSLKEYLOGFILE";
 /// may be opened.
 pub fn harden() -> Result<(), Failure> {
     refuse_key_log(env::var_os(KEY_LOG).is_some())?;
-    keep_out_others().map_err(|what| NodeRefusal::Internal {
+    protect_memory().map_err(|what| NodeRefusal::Internal {
         what: what.to_owned(),
     })?;
     lock_memory();
@@ -39,7 +39,7 @@ pub fn harden() -> Result<(), Failure> {
 }
 
 fn log_panic(panic: &panic::PanicHookInfo<'_>) {
-    if let Err(failure) = clock::confirm() {
+    if let Err(failure) = clock::require_after_1970() {
         // TLS and other libraries panic before the daemon notices such a clock. Acknowledged
         // writes are already durable.
         tracing::error!(

@@ -9,7 +9,7 @@ use std::{path::PathBuf, sync::Arc};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
-    limits::HOME_LOOKED_AT,
+    limits::HOME_CHECK_INTERVAL,
 };
 use allod_home::{clock, vault_file::VaultFile};
 use allod_platform::home::{Home, Pinned};
@@ -29,17 +29,17 @@ pub struct HomeWatch {
 
 impl HomeWatch {
     /// Returns when the home or the store has been moved, or the clock is before 1970.
-    pub async fn lost(&self) -> Failure {
+    pub async fn wait_until_lost(&self) -> Failure {
         loop {
-            let mut pinned = [self.home.place()].into_iter().chain(&self.store);
-            if let Some(gone) = pinned.find(|file| !file.is_kept()) {
+            let mut pinned = [self.home.directory()].into_iter().chain(&self.store);
+            if let Some(gone) = pinned.find(|file| !file.is_in_place()) {
                 return NodeRefusal::HomeMoved {
                     home: gone.path().display().to_string(),
                 }
                 .into();
             }
 
-            if let Err(failure) = clock::confirm() {
+            if let Err(failure) = clock::require_after_1970() {
                 return failure;
             }
             if !self.socket.exists() {
@@ -57,7 +57,7 @@ impl HomeWatch {
                     )
                 }
             }
-            sleep(HOME_LOOKED_AT).await;
+            sleep(HOME_CHECK_INTERVAL).await;
         }
     }
 }

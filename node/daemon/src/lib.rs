@@ -7,8 +7,8 @@
 //! - [`bridge`] connects that thread to the network, and to the [`courier`] for all that goes
 //!   through markets.
 //! - [`company`] keeps the shards of a company in agreement.
-//! - [`api`] offers the node to the handlers as their `System`. Those that need more of it use
-//!   [`HasNode`].
+//! - [`build_api`] offers the node to the handlers as their `System`. Those that need more of it
+//!   use [`HasNode`].
 //! - [`server`] serves the control socket, and [`routes`] has the handlers for backups and
 //!   [`assistants`].
 
@@ -41,16 +41,16 @@ pub mod outside;
 pub mod outside_state;
 pub mod reach;
 pub mod server;
+pub mod shard_addresses;
 mod system;
-pub mod ways;
 
 use allod_app::server::Routes;
 
 pub use self::{
     engine::MakeOpener,
     has_node::HasNode,
-    node::{LISTENING_WITHIN, Node, not_listening},
-    system::api,
+    node::{LISTENING_WITHIN, Node, listen_failure},
+    system::build_api,
 };
 
 /// This crate's part of the control API.

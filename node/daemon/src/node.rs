@@ -15,27 +15,27 @@ use allod_core::{
     event_buffer::EventBuffer,
     failure::{Failure, NodeRefusal},
     gate::{Gate, fingerprint},
-    kind::KindWord,
+    kind::ConfiguredKind,
     lease::Lease,
-    market::clients::Clients,
+    market::client_pool::ClientPool,
 };
 use allod_crypto::Vault;
 use allod_home::{
-    backup::{BackupFile, no_file},
+    backup::{BackupFile, backup_file_failure},
     clock::Clock,
-    config::{Settings, port_of},
+    config::{Settings, preferred_port},
     passphrase, vault_file,
-    vault_file::{Key, VaultFile},
+    vault_file::{VaultFile, VaultSecret},
 };
-use allod_network::{NetworkCommand, StartError, only_here, ports};
+use allod_network::{NetworkCommand, StartError, is_unreachable_from_outside, ports};
 use allod_platform::rng;
 use allod_protocol::model::refusal::Refusal;
 use allod_store::postgres::Shard;
 use tokio::sync::{Mutex, mpsc, oneshot, watch};
 use zeroize::Zeroizing;
 
-use super::{bridge::Listening, engine::MakeOpener, handle::EngineHandle};
-use crate::{courier::Couriers, outside_state::Outside};
+use super::{bridge::NodeAddresses, engine::MakeOpener, handle::EngineHandle};
+use crate::{courier::Couriers, outside_state::OutsideState};
 
 /// How long the start waits for the listen addresses before it reports readiness without them.
 pub const LISTENING_WITHIN: Duration = Duration::from_secs(2);
@@ -45,10 +45,10 @@ pub struct Node {
     pub home: PathBuf,
     pub settings: Settings,
     pub clock: Clock,
-    pub listening: Listening,
-    pub outside: Outside,
+    pub listening: NodeAddresses,
+    pub outside: OutsideState,
     pub network: mpsc::Sender<NetworkCommand>,
-    pub markets: Clients,
+    pub markets: ClientPool,
     pub couriers: Couriers,
     pub engine: EngineHandle,
     pub gate: Arc<Gate>,
@@ -58,19 +58,19 @@ pub struct Node {
     pub shard: Option<Arc<Shard>>,
     pub lease: Lease,
     pub make_opener: MakeOpener,
-    pub stages: Stages,
+    pub shutdown: Shutdown,
     /// Whether the store was created during a locked start, before the vault could say whether one
     /// had existed.
     pub store_is_new: AtomicBool,
     /// Serialises locking, unlocking and passphrase changes.
-    pub turn: Mutex<()>,
+    pub vault_lock: Mutex<()>,
 }
 
 /// The progress of a shutdown.
 #[derive(Default)]
-pub struct Stages {
+pub struct Shutdown {
     /// A caller has asked the node to stop.
-    pub asked: watch::Sender<bool>,
+    pub requested: watch::Sender<bool>,
     /// The outcome, once the store and the links are closed.
     pub engine_stopped: watch::Sender<Option<Result<(), Failure>>>,
     /// The control socket accepts no more connections.
@@ -80,8 +80,8 @@ pub struct Stages {
 impl Node {
     /// The addresses that it listens on.
     #[must_use]
-    pub fn listening(&self) -> Vec<String> {
-        self.listening.get()
+    pub fn bound_addresses(&self) -> Vec<String> {
+        self.listening.bound()
     }
 
     /// The addresses that it announces instead of its listen addresses, if any.
@@ -93,14 +93,14 @@ impl Node {
     /// Becomes true when the control socket closes.
     #[must_use]
     pub fn stopping(&self) -> watch::Receiver<bool> {
-        self.stages.closing.subscribe()
+        self.shutdown.closing.subscribe()
     }
 
     /// Asks the node to stop, and returns when its store is closed. Fails if the shutdown was not
     /// clean.
     pub async fn stop(&self) -> Result<(), Failure> {
-        self.stages.asked.send_replace(true);
-        let mut stopped = self.stages.engine_stopped.subscribe();
+        self.shutdown.requested.send_replace(true);
+        let mut stopped = self.shutdown.engine_stopped.subscribe();
         let stopped = stopped.wait_for(Option::is_some).await;
         match stopped.as_deref() {
             Ok(Some(outcome)) => outcome.clone(),
@@ -110,64 +110,75 @@ impl Node {
 
     /// Wipes all keys from memory.
     pub async fn lock(&self) -> Result<(), Failure> {
-        self.confirm_own_vault()?;
-        let _guard = self.turn.lock().await;
+        self.require_local_vault()?;
+        let _guard = self.vault_lock.lock().await;
         let result = self.engine.lock().await;
-        self.couriers.ended().await;
+        self.couriers.wait_until_ended().await;
         self.markets.shut_down();
         result
     }
 
     /// Opens the vault and starts the engine, unless it runs. A wrong key is refused even then.
-    pub async fn unlock(&self, key: Key) -> Result<(), Failure> {
-        let _guard = self.turn.lock().await;
-        let mut vault = self.open(key).await?;
+    pub async fn unlock(&self, key: VaultSecret) -> Result<(), Failure> {
+        let _guard = self.vault_lock.lock().await;
+        let mut vault = self.open_vault(key).await?;
         if self.store_is_new.load(Ordering::Relaxed) {
-            vault = self.confirm_store(vault).await?;
+            vault = self.accept_new_store(vault).await?;
         }
 
         let vault_fingerprint = fingerprint(&vault);
         self.engine.unlock((self.make_opener)(vault)).await?;
-        self.gate.vault.get_or_init(|| vault_fingerprint);
+        self.gate
+            .vault_fingerprint
+            .get_or_init(|| vault_fingerprint);
         self.markets.retain(|_| true);
         Ok(())
     }
 
     /// Checks that this is the passphrase of the vault that the engine was opened with.
     pub async fn check_passphrase(&self, passphrase: Zeroizing<String>) -> Result<(), Failure> {
-        self.confirm_own_vault()?;
-        let _guard = self.gate.checking.lock().await;
+        self.require_local_vault()?;
+        let _guard = self.gate.passphrase_check.lock().await;
         // Before the first unlock, nothing proves that the vault file belongs to this home.
-        self.gate.vault.get().ok_or(Refusal::Locked {})?;
-        self.open(Key::Passphrase(passphrase)).await.map(drop)
+        self.gate
+            .vault_fingerprint
+            .get()
+            .ok_or(Refusal::Locked {})?;
+        self.open_vault(VaultSecret::Passphrase(passphrase))
+            .await
+            .map(drop)
     }
 
     /// Changes the passphrase. With `None`, anybody who can read the vault file can open it, so
     /// that is refused while an assistant is connected.
     pub async fn change_passphrase(
         &self,
-        old: Key,
+        old: VaultSecret,
         new: Option<Zeroizing<String>>,
     ) -> Result<(), Failure> {
-        self.confirm_own_vault()?;
-        let _guard = self.turn.lock().await;
-        let new = new.map(passphrase::checked).transpose()?;
-        let mut vault = self.open(old).await?;
+        self.require_local_vault()?;
+        let _guard = self.vault_lock.lock().await;
+        let new = new.map(passphrase::validate).transpose()?;
+        let mut vault = self.open_vault(old).await?;
         if new.is_none() && self.gate.is_closed() {
             return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
         }
 
-        let store = self.engine.store().await.ok_or(NodeRefusal::Stopping {})?;
+        let store = self
+            .engine
+            .store_state()
+            .await
+            .ok_or(NodeRefusal::Stopping {})?;
         if !store.locked {
             // The running engine must make the change, or its next write of the vault would undo
             // it.
-            return self.engine.protect(new).await;
+            return self.engine.change_passphrase(new).await;
         }
 
         let file = Arc::clone(&self.vault_file);
-        with_keys(move || {
+        blocking_with_keys(move || {
             let mut rng = rng();
-            vault_file::protect(&mut vault, new.as_ref(), &mut rng);
+            vault_file::set_passphrase(&mut vault, new.as_ref(), &mut rng);
             file.replace(&vault, &mut rng)
         })
         .await
@@ -176,41 +187,42 @@ impl Node {
     /// Whether others can reach this node from their machines.
     #[must_use]
     pub fn is_reachable(&self) -> bool {
-        !only_here(&self.listening.told())
+        !is_unreachable_from_outside(&self.listening.advertised())
     }
 
     /// Listens on all interfaces, now and after restarts, and returns the addresses. After a
     /// failure the setting may already be saved.
-    pub async fn let_others_reach(&self) -> Result<Vec<String>, Failure> {
-        let _guard = self.turn.lock().await;
+    pub async fn listen_on_all_interfaces(&self) -> Result<Vec<String>, Failure> {
+        let _guard = self.vault_lock.lock().await;
         if self.is_reachable() {
-            return Ok(self.listening.get());
+            return Ok(self.listening.bound());
         }
 
-        if Settings::load(&self.home)?.is_for_here() {
+        if Settings::load(&self.home)?.listens_on_loopback_only() {
             // A company keeps its port, which its customers know.
-            let current_port = if self.settings.kind == KindWord::Vendor {
-                port_of(&self.listening.get())
+            let current_port = if self.settings.kind == ConfiguredKind::Company {
+                preferred_port(&self.listening.bound())
             } else {
                 None
             };
-            let port = current_port.unwrap_or_else(|| ports::free(&mut rng()));
-            Settings::let_others_reach(&self.home, port)?;
+            let port = current_port.unwrap_or_else(|| ports::choose_free(&mut rng()));
+            Settings::listen_on_all_interfaces(&self.home, port)?;
         }
 
-        let addresses = ports::servable(Settings::load(&self.home)?.listens());
+        let addresses =
+            ports::without_unsupported_quic(Settings::load(&self.home)?.listen_addresses());
         let has_quic = addresses.iter().any(|address| address.contains("/quic-v1"));
         self.listen(addresses)
             .await?
-            .map_err(|error| not_listening(error, self.settings.kind))?;
+            .map_err(|error| listen_failure(error, self.settings.kind))?;
 
         // An invitation names one address of each transport.
         let is_ready = |addresses: &[String]| {
             has_remote_address(addresses, "/tcp/")
                 && (!has_quic || has_remote_address(addresses, "/quic-v1"))
         };
-        self.listening.until(is_ready, LISTENING_WITHIN).await;
-        Ok(self.listening.get())
+        self.listening.wait_until(is_ready, LISTENING_WITHIN).await;
+        Ok(self.listening.bound())
     }
 
     /// Tells the network to listen at these addresses, and returns its answer.
@@ -228,7 +240,7 @@ impl Node {
 
     /// Allows dialling these addresses even if they are on this machine, because the user typed
     /// them.
-    pub async fn expect(&self, addresses: Vec<String>) {
+    pub async fn allow_dialling(&self, addresses: Vec<String>) {
         // Sending fails only if the node is stopping, and then nobody is dialled.
         let _ = self
             .network
@@ -239,9 +251,10 @@ impl Node {
     /// Makes a backup in an anonymous file.
     pub async fn backup(&self) -> Result<BackupFile, Failure> {
         let home = self.home.clone();
-        let file =
-            blocking(move || tempfile::tempfile_in(&home).map_err(|error| no_file(&home, &error)))
-                .await?;
+        let file = blocking(move || {
+            tempfile::tempfile_in(&home).map_err(|error| backup_file_failure(&home, &error))
+        })
+        .await?;
         // The owner may have edited the settings since the start.
         let settings = Settings::load(&self.home).unwrap_or_else(|_| self.settings.clone());
         self.engine.backup(file, settings).await
@@ -249,7 +262,7 @@ impl Node {
 
     /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise
     /// race with the next request.
-    pub async fn to_its_end<T, F>(
+    pub async fn run_to_completion<T, F>(
         self: &Arc<Self>,
         work: impl FnOnce(Arc<Self>) -> F,
     ) -> Result<T, Failure>
@@ -257,11 +270,11 @@ impl Node {
         T: Send + 'static,
         F: Future<Output = Result<T, Failure>> + Send + 'static,
     {
-        COMPUTER.to_its_end(work(Arc::clone(self))).await
+        COMPUTER.run_to_completion(work(Arc::clone(self))).await
     }
 
     /// Refuses what concerns a passphrase, if the vault is in the database.
-    pub fn confirm_own_vault(&self) -> Result<(), Failure> {
+    pub fn require_local_vault(&self) -> Result<(), Failure> {
         if self.shard.is_some() {
             Err(NodeRefusal::VaultInDatabase {}.into())
         } else {
@@ -271,7 +284,7 @@ impl Node {
 
     /// Checks that the new store has not replaced a lost one. Only the vault knows, so a locked
     /// start can't check it.
-    async fn confirm_store(&self, mut vault: Vault) -> Result<Vault, Failure> {
+    async fn accept_new_store(&self, mut vault: Vault) -> Result<Vault, Failure> {
         if vault.store_created() {
             return Err(NodeRefusal::StoreDamaged {
                 detail: "it is missing".to_owned(),
@@ -281,18 +294,19 @@ impl Node {
 
         vault.set_store_created();
         let file = Arc::clone(&self.vault_file);
-        let vault = with_keys(move || file.replace(&vault, &mut rng()).map(|()| vault)).await?;
+        let vault =
+            blocking_with_keys(move || file.replace(&vault, &mut rng()).map(|()| vault)).await?;
         self.store_is_new.store(false, Ordering::Relaxed);
         Ok(vault)
     }
 
     /// Opens the vault file, and checks that it is the vault of this node's first unlock.
-    async fn open(&self, key: Key) -> Result<Vault, Failure> {
+    async fn open_vault(&self, key: VaultSecret) -> Result<Vault, Failure> {
         let file = Arc::clone(&self.vault_file);
-        let vault = with_keys(move || file.open(&key)).await?;
+        let vault = blocking_with_keys(move || file.unlock(&key)).await?;
 
         // Any program of this user can put a vault there whose passphrase it knows.
-        if let Some(expected) = self.gate.vault.get()
+        if let Some(expected) = self.gate.vault_fingerprint.get()
             && *expected != fingerprint(&vault)
         {
             return Err(NodeRefusal::VaultSwapped {}.into());
@@ -303,14 +317,14 @@ impl Node {
 
 /// Whether other machines can dial one of these addresses over this transport.
 fn has_remote_address(addresses: &[String], transport: &str) -> bool {
-    addresses
-        .iter()
-        .any(|address| address.contains(transport) && !only_here(std::slice::from_ref(address)))
+    addresses.iter().any(|address| {
+        address.contains(transport) && !is_unreachable_from_outside(std::slice::from_ref(address))
+    })
 }
 
 /// Like [`blocking`], and then overwrites what the work left on the stack. The pool's threads
 /// outlive a lock.
-pub async fn with_keys<T: Send + 'static>(
+pub async fn blocking_with_keys<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
     // If the work were inlined, its variables would lie above the part of the stack that is
@@ -325,15 +339,15 @@ pub async fn with_keys<T: Send + 'static>(
 }
 
 /// Converts a network start error into the failure for a node of this kind.
-pub fn not_listening(error: StartError, kind: KindWord) -> Failure {
+pub fn listen_failure(error: StartError, kind: ConfiguredKind) -> Failure {
     match error {
         StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),
         StartError::BadAddress { address } => NodeRefusal::BadListen { address }.into(),
-        StartError::PortTaken { port, .. } if kind == KindWord::Vendor => {
+        StartError::PortTaken { port, .. } if kind == ConfiguredKind::Company => {
             NodeRefusal::OwnPortTaken { port: port.into() }.into()
         }
         StartError::PortTaken { address, port } => {
-            let free = ports::free(&mut rng());
+            let free = ports::choose_free(&mut rng());
             let listen = address.replace(&format!("/{port}"), &format!("/{free}"));
             NodeRefusal::PortTaken {
                 port: port.into(),

@@ -17,17 +17,17 @@ use allod_app::server::{Api, Reply, Routes, bad_parameter};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
-    kind::KindWord,
-    system::{locked, until_reached},
+    kind::ConfiguredKind,
+    system::{locked, run_until_flag},
 };
 use allod_crypto::pairing::Host;
-use allod_home::config::{Settings, announced, port_of};
+use allod_home::config::{Settings, normalize_announced, preferred_port};
 use allod_network::{
     is_neighbour,
     router::{self, RouterError},
 };
 use allod_protocol::model::{
-    address::{any_is_public, dial_address, read_domain},
+    address::{any_is_public, parse_domain, parse_multiaddr},
     refusal::Refusal,
     time::Timestamp,
 };
@@ -41,7 +41,7 @@ const RETRIED_AFTER: Duration = Duration::from_secs(30);
 /// The listen addresses come one by one, and the routes after them.
 const SETTLED_AFTER: Duration = Duration::from_secs(1);
 /// However many customers call, their time is written no more often than this.
-const NOTED_EVERY: Duration = Duration::from_secs(600);
+const RECORDED_EVERY: Duration = Duration::from_secs(600);
 
 /// The route that sets how a company is reached.
 pub fn routes() -> Routes {
@@ -61,15 +61,15 @@ async fn set_reach(api: Api, request: SetReach) -> Reply<ReachJson> {
     }
 
     api.node()
-        .to_its_end(|node| async move { node.set_reach(request).await })
+        .run_to_completion(|node| async move { node.set_reach(request).await })
         .await
 }
 
 /// Renews the router's port and notes calls from outside, until the node stops.
-pub async fn keep_up(node: Arc<Node>) {
-    if node.settings.kind == KindWord::Vendor {
-        until_reached(node.stopping(), async {
-            tokio::join!(node.keep_forwarding(), node.note_calls())
+pub async fn maintain_reachability(node: Arc<Node>) {
+    if node.settings.kind == ConfiguredKind::Company {
+        run_until_flag(node.stopping(), async {
+            tokio::join!(node.run_renewals(), node.record_calls())
         })
         .await;
     }
@@ -78,12 +78,12 @@ pub async fn keep_up(node: Arc<Node>) {
 impl Node {
     /// What is known about calls from outside. `None` for a person.
     #[must_use]
-    pub fn seen_from_outside(&self, reach: NodeReach) -> Option<OutsideJson> {
+    pub fn outside_status(&self, reach: NodeReach) -> Option<OutsideJson> {
         let file = self.outside.file();
         // A call at an address that is no longer given out says nothing about the present one.
         let is_advertised = file
             .reached_address
-            .is_some_and(|address| self.listening.told().contains(&address));
+            .is_some_and(|address| self.listening.advertised().contains(&address));
         let direct_ms = if is_advertised { file.reached_ms } else { None };
         let reached = if reach == NodeReach::None {
             None
@@ -93,29 +93,29 @@ impl Node {
 
         let router = match *locked(&self.outside.problem) {
             _ if file.forwarded.is_empty() => RouterState::Off,
-            problem => problem.map_or(RouterState::Forwarding, state_of),
+            problem => problem.map_or(RouterState::Forwarding, router_state),
         };
 
-        (self.settings.kind == KindWord::Vendor).then(|| OutsideJson {
+        (self.settings.kind == ConfiguredKind::Company).then(|| OutsideJson {
             reached: reached.map(|at| Time(Timestamp::from_millis(at))),
             only_by_market: reach == NodeReach::Direct && reached.is_some() && direct_ms.is_none(),
             router: router.into(),
-            port: port_of(&self.listening()),
+            port: preferred_port(&self.bound_addresses()),
         })
     }
 
     /// Switches to a typed address, to the router's forwarding, or to neither.
     async fn set_reach(&self, request: SetReach) -> Result<ReachJson, Failure> {
-        let _guard = self.outside.turn.lock().await;
-        let listening = self.listening();
+        let _guard = self.outside.router_lock.lock().await;
+        let listening = self.bound_addresses();
         let former_forwarded = self.outside.file().forwarded;
         let typed = request
             .address
-            .map(|typed| typed_addresses(&typed, port_of(&listening)))
+            .map(|typed| parse_typed_address(&typed, preferred_port(&listening)))
             .transpose()?;
 
         let refused = |error| NodeRefusal::NotForwarded {
-            why: state_of(error).as_str().to_owned(),
+            why: router_state(error).as_str().to_owned(),
         };
         let forwarded = if request.router {
             router::forward(&listening).await.map_err(refused)?
@@ -147,7 +147,7 @@ impl Node {
     }
 
     async fn save_reach(&self, chosen: &Announced) -> Result<(), Failure> {
-        let _guard = self.turn.lock().await;
+        let _guard = self.vault_lock.lock().await;
         let home = self.home.clone();
         let typed = chosen.typed.clone();
         blocking(move || Settings::set_announce(&home, &typed)).await?;
@@ -158,19 +158,19 @@ impl Node {
 
     /// Changes the announced addresses, and notifies the engine if they differ.
     async fn announce(&self, change: impl FnOnce(&mut Announced)) {
-        if self.listening.announce(change) {
+        if self.listening.update_announced(change) {
             self.engine.announce().await;
         }
     }
 
     /// Renews the router's forwarding at intervals, and whenever the listen addresses change.
-    async fn keep_forwarding(&self) {
+    async fn run_renewals(&self) {
         let mut changes = self.listening.changes();
         let mut has_failed = false;
         loop {
             sleep(SETTLED_AFTER).await;
             changes.mark_unchanged();
-            let renewed = self.renew(has_failed).await;
+            let renewed = self.renew_forwarding(has_failed).await;
             has_failed = renewed == Some(false);
 
             let pause = if has_failed {
@@ -186,13 +186,13 @@ impl Node {
     }
 
     /// Returns whether the router forwards the port, or `None` if the owner has not asked for that.
-    async fn renew(&self, has_failed: bool) -> Option<bool> {
-        let _guard = self.outside.turn.lock().await;
+    async fn renew_forwarding(&self, has_failed: bool) -> Option<bool> {
+        let _guard = self.outside.router_lock.lock().await;
         if self.outside.file().forwarded.is_empty() {
             return None;
         }
 
-        let renewed = router::forward(&self.listening()).await;
+        let renewed = router::forward(&self.bound_addresses()).await;
         match &renewed {
             // One lost packet is no reason to tell every customer that the address is gone.
             Err(RouterError::Silent) if !has_failed => return Some(false),
@@ -216,7 +216,7 @@ impl Node {
 
     /// Records when a peer last called from outside. A time that can't be saved is left out, and
     /// the next call is recorded instead.
-    async fn note_calls(&self) {
+    async fn record_calls(&self) {
         let mut direct = self.listening.called_from.subscribe();
         let mut by_market = self.listening.called_by_market.subscribe();
         loop {
@@ -250,7 +250,7 @@ impl Node {
     async fn record_direct_call(&self, caller: IpAddr) {
         let now_ms = self.clock.now().wall.as_millis();
         let file = self.outside.file();
-        let advertised = self.listening.told();
+        let advertised = self.listening.advertised();
         let public_address = advertised
             .iter()
             .find(|address| any_is_public(slice::from_ref(address)))
@@ -258,7 +258,7 @@ impl Node {
 
         let is_news =
             is_record_due(file.reached_ms, now_ms) || file.reached_address != public_address;
-        if !is_news || is_neighbour(caller) || is_among(caller, &advertised).await {
+        if !is_news || is_neighbour(caller) || is_own_address(caller, &advertised).await {
             return;
         }
 
@@ -271,15 +271,15 @@ impl Node {
 }
 
 fn is_record_due(recorded_ms: Option<u64>, now_ms: u64) -> bool {
-    recorded_ms.is_none_or(|at| Duration::from_millis(now_ms.abs_diff(at)) >= NOTED_EVERY)
+    recorded_ms.is_none_or(|at| Duration::from_millis(now_ms.abs_diff(at)) >= RECORDED_EVERY)
 }
 
 /// Whether a caller has one of our own addresses. A call from inside that passes through the router
 /// appears to come from its public address.
-async fn is_among(caller: IpAddr, advertised: &[String]) -> bool {
+async fn is_own_address(caller: IpAddr, advertised: &[String]) -> bool {
     for address in advertised
         .iter()
-        .filter_map(|address| dial_address(address))
+        .filter_map(|address| parse_multiaddr(address))
     {
         let is_ours = match address.host {
             Host::Ip4(own) => caller == own,
@@ -296,7 +296,7 @@ async fn is_among(caller: IpAddr, advertised: &[String]) -> bool {
     false
 }
 
-fn state_of(error: RouterError) -> RouterState {
+fn router_state(error: RouterError) -> RouterState {
     match error {
         RouterError::Silent => RouterState::Silent,
         RouterError::NoPublicAddress => RouterState::NoPublicAddress,
@@ -308,7 +308,7 @@ fn state_of(error: RouterError) -> RouterState {
 
 /// The addresses for QUIC and TCP at what the owner typed: a host, with a port unless that is our
 /// own.
-fn typed_addresses(typed: &str, own_port: Option<u16>) -> Result<Vec<String>, NodeRefusal> {
+fn parse_typed_address(typed: &str, own_port: Option<u16>) -> Result<Vec<String>, NodeRefusal> {
     let text = typed.trim();
     let refusal = || NodeRefusal::NoPublicAddress {
         address: text.to_owned(),
@@ -317,7 +317,7 @@ fn typed_addresses(typed: &str, own_port: Option<u16>) -> Result<Vec<String>, No
     let (host, port) = parse_host_and_port(text, own_port).ok_or_else(refusal)?;
     let quic = format!("{host}/udp/{port}/quic-v1");
     let tcp = format!("{host}/tcp/{port}");
-    match announced(&[quic, tcp]) {
+    match normalize_announced(&[quic, tcp]) {
         Ok(addresses) if any_is_public(&addresses) => Ok(addresses),
         _ => Err(refusal()),
     }
@@ -340,7 +340,7 @@ fn parse_host_and_port(text: &str, default_port: Option<u16>) -> Option<(String,
         Some((name, port)) => (name, port.parse().ok()?),
         None => (text, default_port?),
     };
-    Some((format!("/dns/{}", read_domain(name)?), port))
+    Some((format!("/dns/{}", parse_domain(name)?), port))
 }
 
 #[cfg(test)]
@@ -350,7 +350,7 @@ mod tests {
     #[test]
     fn a_typed_address_is_public_and_has_our_port_unless_it_names_one() {
         let read = |typed| {
-            typed_addresses(typed, Some(4001))
+            parse_typed_address(typed, Some(4001))
                 .ok()
                 .map(|addresses| addresses[1].clone())
         };
@@ -389,8 +389,8 @@ mod tests {
     #[tokio::test]
     async fn a_caller_with_our_own_outer_address_came_from_inside() {
         let told = ["/ip4/203.0.113.7/tcp/1", "/dns/localhost/tcp/1"].map(str::to_owned);
-        assert!(is_among([203, 0, 113, 7].into(), &told).await);
-        assert!(is_among([127, 0, 0, 1].into(), &told).await);
-        assert!(!is_among([203, 0, 113, 8].into(), &told).await);
+        assert!(is_own_address([203, 0, 113, 7].into(), &told).await);
+        assert!(is_own_address([127, 0, 0, 1].into(), &told).await);
+        assert!(!is_own_address([203, 0, 113, 8].into(), &told).await);
     }
 }

@@ -11,7 +11,7 @@ use allod_home::config::OutsideFile;
 use allod_network::router::RouterError;
 
 /// The content of `outside.toml`, and how the last renewal ended.
-pub struct Outside {
+pub struct OutsideState {
     file: Mutex<OutsideFile>,
     /// Serialises writing the file.
     saving: tokio::sync::Mutex<()>,
@@ -19,11 +19,11 @@ pub struct Outside {
     pub(crate) problem: Mutex<Option<RouterError>>,
     /// Held while the router is asked, so that no renewal reopens a port that the owner has just
     /// closed.
-    pub(crate) turn: tokio::sync::Mutex<()>,
+    pub(crate) router_lock: tokio::sync::Mutex<()>,
     home: Arc<Path>,
 }
 
-impl Outside {
+impl OutsideState {
     /// Reads `outside.toml` from the home.
     #[must_use]
     pub fn load(home: &Path) -> Self {
@@ -31,7 +31,7 @@ impl Outside {
             file: Mutex::new(OutsideFile::load(home)),
             saving: tokio::sync::Mutex::default(),
             problem: Mutex::default(),
-            turn: tokio::sync::Mutex::default(),
+            router_lock: tokio::sync::Mutex::default(),
             home: home.into(),
         }
     }

@@ -9,7 +9,7 @@ use allod_protocol::{
         address::{any_is_open_to_all, any_is_public},
         market::MarketUrl,
     },
-    peer::markets::{Market, Markets},
+    peer::markets::{ManageMarkets, Market},
 };
 use itertools::Itertools;
 use tokio::task::JoinSet;
@@ -18,9 +18,9 @@ use super::node::Node;
 
 /// A market that answered or failed within this time is not asked again. A waiting read ends within
 /// this time.
-const KNOWN_FOR: Duration = Duration::from_secs(30);
+const ANSWER_CACHED_FOR: Duration = Duration::from_secs(30);
 /// How long `status` waits for a market.
-const ASKED_FOR: Duration = Duration::from_secs(3);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// A market's limit is reported for this long after it last refused us.
 const LIMIT_KNOWN_FOR: Duration = Duration::from_secs(3_600);
@@ -29,7 +29,7 @@ impl Node {
     /// How this node can be reached, and which of its markets do not answer. A locked node can't be
     /// reached.
     pub async fn reach(&self) -> (NodeReach, Vec<MarketUrl>) {
-        let Ok(own_markets) = self.engine.output(Markets::List).await else {
+        let Ok(own_markets) = self.engine.output(ManageMarkets::List).await else {
             return (NodeReach::None, Vec::new());
         };
 
@@ -39,9 +39,9 @@ impl Node {
             .map(|market| self.markets.get(&market.access()))
         {
             probes.spawn(async move {
-                let answers = match client.answered_within(KNOWN_FOR) {
+                let answers = match client.answered_within(ANSWER_CACHED_FOR) {
                     Some(answered) => answered,
-                    None => client.about_within(ASKED_FOR).await.is_ok(),
+                    None => client.fetch_info_within(PROBE_TIMEOUT).await.is_ok(),
                 };
                 (!answers).then(|| client.url().clone())
             });
@@ -58,12 +58,19 @@ impl Node {
         let works = |url: &MarketUrl| !silent.contains(url) && !limited.contains(url);
 
         let has_market = own_markets.iter().any(|market| works(&market.url));
-        (reach_of(&self.listening.told(), has_market), silent)
+        (
+            classify_reach(&self.listening.advertised(), has_market),
+            silent,
+        )
     }
 
     /// Our markets that have refused us lately, for one of their limits.
     pub async fn limited_markets(&self) -> Vec<MarketUrl> {
-        let own_markets = self.engine.output(Markets::List).await.unwrap_or_default();
+        let own_markets = self
+            .engine
+            .output(ManageMarkets::List)
+            .await
+            .unwrap_or_default();
         let is_limited = |market: &Market| {
             self.markets
                 .get(&market.access())
@@ -79,7 +86,7 @@ impl Node {
 
 /// Most homes have a public IPv6 address behind a router that lets nothing in, so a market comes
 /// before that.
-fn reach_of(addresses: &[String], has_market: bool) -> NodeReach {
+fn classify_reach(addresses: &[String], has_market: bool) -> NodeReach {
     if any_is_open_to_all(addresses) || (!has_market && any_is_public(addresses)) {
         NodeReach::Direct
     } else if has_market {
@@ -96,7 +103,7 @@ mod tests {
     #[test]
     fn only_a_public_address_is_direct_and_a_market_comes_before_one_of_ipv6() {
         let of = |host: &str| {
-            [false, true].map(|has_market| reach_of(&[format!("{host}/tcp/1")], has_market))
+            [false, true].map(|has_market| classify_reach(&[format!("{host}/tcp/1")], has_market))
         };
         assert_eq!(of("/ip4/192.168.1.2"), [NodeReach::None, NodeReach::Market]);
         assert_eq!(

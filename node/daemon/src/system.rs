@@ -20,14 +20,14 @@ use crate::{company::Company, node::Node};
 /// Makes the state that a node's handlers share. `extensions` holds what the crates above this one
 /// add to it.
 #[must_use]
-pub fn api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> Api {
+pub fn build_api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> Api {
     let company = Arc::<Company>::default();
     extensions.insert(Arc::clone(&node));
     extensions.insert(Arc::clone(&company));
     Api::new(Host {
         platform: Platform::Computer,
         kind: node.settings.kind,
-        about: allod_home::backup::about(&node.settings),
+        about: allod_home::backup::backup_metadata(&node.settings),
         name: node.settings.name.clone(),
         home: node.home.clone(),
         shard: node.shard.as_ref().map(|shard| shard.number()),

@@ -7,31 +7,31 @@ use std::{collections::BTreeSet, sync::OnceLock};
 
 use allod_formats::{
     offer::HourRange,
-    payee::{self, means::Dealings},
+    payee::{self, means::MeansByPayee},
 };
 use allod_protocol::{sharing::gift::SOURCE_PREFIX, step::command::ImportItem, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 use crate::{
-    calendar::shifted,
-    categories::{CARD, FUTURE, OWN, REPAID},
+    calendar::add_days,
+    categories::{CARD, FUTURE, OWN_TRANSFER, REPAID},
     contracts::{self, Contract},
     corrections::{self, Correction, Corrections},
     derived,
     movement::{Movement, Movements, Role},
     owner::Owner,
     payment::Payment,
-    readings::{self, Reading, Usage},
+    readings::{self, MeterReading, Usage},
     refunds,
     row::{self, Row},
     sums::{INCOME, Sums},
-    tariff::{self, Cost, Unpriced, Year},
+    tariff::{self, Cost, PricingError, ReadingYear},
     transfers,
 };
 
 /// The record kinds from which [`Books`] are made.
-pub const KINDS: [&str; 8] = [
+pub const BOOK_KINDS: [&str; 8] = [
     "preference",
     "transaction",
     "consumption",
@@ -42,7 +42,7 @@ pub const KINDS: [&str; 8] = [
     "company",
 ];
 /// A company and a bank may date the same payment this many days apart.
-const BOOKED_WITHIN: i64 = 10;
+const BOOKING_DELAY_MAX_DAYS: i64 = 10;
 /// The most bank rows of the same amount that a company's row is compared with.
 const COMPARED_MAX: usize = 256;
 
@@ -58,26 +58,26 @@ pub struct Books {
     pub income: Vec<Payment>,
     /// Debits that are not spending. The category gives the reason: `own`, `repaid` or
     /// [`FUTURE`].
-    pub left_out: Vec<Payment>,
+    pub excluded: Vec<Payment>,
     pub contracts: Vec<Contract>,
     pub usage: Vec<Usage>,
     /// The number of records that are in no sum because they exceeded a limit.
     pub skipped: u64,
     /// Who was paid and how. It comes from the person's own statements only, since what a company
     /// lists proves nothing.
-    pub dealings: Dealings,
+    pub dealings: MeansByPayee,
     /// The off-peak hours of the person's meter, or none if `preference/energy/off_peak` is missing
     /// or unreadable.
     pub off_peak: Vec<HourRange>,
     pub corrections: Corrections,
     pub(crate) sums: Sums,
-    year: OnceLock<Year>,
-    pub(crate) derived: derived::Derived,
+    year: OnceLock<ReadingYear>,
+    pub(crate) derived_cache: derived::DerivedCache,
 }
 
 impl Books {
     /// Builds the books. `visit_records` calls its second argument for each record of a kind.
-    pub fn read(
+    pub fn build(
         owner_name: &str,
         today: Date,
         visit_records: impl Fn(&str, &mut dyn FnMut(&Row)),
@@ -87,31 +87,34 @@ impl Books {
         let movements = read_movements(&mut owner, &zone, &visit_records);
 
         let mut meters = readings::Meters::until(today);
-        visit_records("consumption", &mut |row| meters.add(row, &zone));
+        visit_records("consumption", &mut |row| meters.add_consumption(row, &zone));
         visit_records("steps", &mut |row| meters.add_steps(row, &zone));
 
         let mut books = Self {
             skipped: movements.skipped + meters.skipped,
-            usage: meters.usage(&zone),
+            usage: meters.into_usage(&zone),
             ..Self::default()
         };
         visit_records("preference", &mut |row| {
             if row.id == "energy" {
-                books.off_peak = HourRange::parse_all(row.label("off_peak")).unwrap_or_default();
+                books.off_peak =
+                    HourRange::parse_all(row.short_text("off_peak")).unwrap_or_default();
             }
         });
 
         let mut corrections = Vec::new();
         visit_records("company", &mut |row| {
-            corrections.extend(Correction::read(row))
+            corrections.extend(Correction::from_row(row))
         });
-        books.corrections = Corrections::of(corrections);
+        books.corrections = Corrections::replay(corrections);
 
-        books.enter(movements, today);
+        books.add_movements(movements, today);
         books.contracts =
             contracts::find(&books.payments, |key| books.corrections.is_contract(key));
-        books.corrections.drop_denied(&mut books.contracts);
-        books.sums = Sums::of(&books);
+        books
+            .corrections
+            .drop_denied_contracts(&mut books.contracts);
+        books.sums = Sums::from_books(&books);
         books
     }
 
@@ -125,11 +128,11 @@ impl Books {
                 }
             }
         };
-        Self::read(owner_name, jiff::ZonedDateTime::now().date(), visit_records)
+        Self::build(owner_name, jiff::ZonedDateTime::now().date(), visit_records)
     }
 
     /// Classifies the movements, and sorts them into payments, refunds, income and exclusions.
-    fn enter(&mut self, movements: Movements, today: Date) {
+    fn add_movements(&mut self, movements: Movements, today: Date) {
         let Movements {
             all: mut movements,
             ledgers,
@@ -142,12 +145,12 @@ impl Books {
         let past_count = movements.partition_point(|movement| movement.payment.day <= today);
         let future = movements.split_off(past_count);
 
-        drop_booked(&mut movements);
-        corrections::settle_roles(&mut movements);
-        transfers::settle(&mut movements, &ledgers);
+        drop_duplicates_of_bank_rows(&mut movements);
+        corrections::assign_corrected_roles(&mut movements);
+        transfers::mark_transfers(&mut movements, &ledgers);
         // Matching the two ends of a transfer is a guess too, so the corrections override it.
-        corrections::settle_roles(&mut movements);
-        refunds::settle(&mut movements, &ledgers);
+        corrections::assign_corrected_roles(&mut movements);
+        refunds::mark_refunds(&mut movements, &ledgers);
 
         // Collecting reuses the memory of the movements.
         let spending = movements
@@ -174,7 +177,7 @@ impl Books {
             ..
         } = movement;
         if let (Some(payee), Some(means)) = (&payment.payee, payment.means)
-            && !payment.is_foreign
+            && !payment.is_from_company
             && matches!(role, Role::Spent | Role::Income | Role::Repayment)
         {
             self.dealings.add(payee, means, payment.day);
@@ -182,7 +185,7 @@ impl Books {
 
         match role {
             Role::Refund => self.refunds.push(payment),
-            Role::Income if is_credit && !payment.is_foreign => {
+            Role::Income if is_credit && !payment.is_from_company => {
                 // The category of a payee does not say whether its credit is income.
                 self.income.push(Payment {
                     is_guessed: payment.category != INCOME,
@@ -192,7 +195,7 @@ impl Books {
             Role::Income => {}
             _ if is_credit => {}
             Role::Spent => return Some(payment),
-            Role::Own => self.exclude(payment, OWN),
+            Role::Own => self.exclude(payment, OWN_TRANSFER),
             Role::Repaid => self.exclude(payment, REPAID),
             Role::Repayment => {
                 let payee = if label.is_issuer { payment.payee } else { None };
@@ -207,7 +210,7 @@ impl Books {
     }
 
     fn exclude(&mut self, payment: Payment, reason: &'static str) {
-        self.left_out.push(Payment {
+        self.excluded.push(Payment {
             category: reason,
             ..payment
         });
@@ -215,7 +218,7 @@ impl Books {
 
     /// The electricity that the person drew, oldest first, with each reading counted once.
     #[must_use]
-    pub fn electricity(&self) -> &[Reading] {
+    pub fn electricity(&self) -> &[MeterReading] {
         self.usage
             .iter()
             .find(|usage| !usage.readings.is_empty())
@@ -223,14 +226,14 @@ impl Books {
     }
 
     /// The newest year of [`Self::electricity`]. It is prepared at the first call.
-    pub fn year(&self) -> &Year {
+    pub fn newest_year(&self) -> &ReadingYear {
         self.year
-            .get_or_init(|| Year::of(self.electricity(), &TimeZone::system()))
+            .get_or_init(|| ReadingYear::from_readings(self.electricity(), &TimeZone::system()))
     }
 
     /// What a price would cost the person in its first year.
-    pub fn cost(&self, price: &Price) -> Result<Cost, Unpriced> {
-        tariff::cost(price, self.year(), &self.off_peak)
+    pub fn cost(&self, price: &Price) -> Result<Cost, PricingError> {
+        tariff::compute_cost(price, self.newest_year(), &self.off_peak)
     }
 
     /// Returns the payments and then the refunds, each with what it adds to spending, which is
@@ -247,7 +250,7 @@ impl Books {
 /// Reads the names and accounts that the person entered. No company can influence them.
 fn read_owner(name: &str, visit_records: &impl Fn(&str, &mut dyn FnMut(&Row))) -> Owner {
     let mut owner = Owner::default();
-    owner.add_name(row::label(name));
+    owner.add_name(row::truncate_label(name));
 
     visit_records("contact", &mut |row| {
         if row.id == "me" {
@@ -274,14 +277,14 @@ fn add_own_contact(owner: &mut Owner, contact: &Row) {
     }
 
     owner.add_account(contact.text("iban"));
-    owner.set_country(contact.label("country"));
+    owner.set_country(contact.short_text("country"));
 }
 
 /// Whether an `account` record names the owner as its holder, or names no holder.
 fn is_held_by(owner: &Owner, account: &Row) -> bool {
     let holder = payee::key(account.text("holder"));
     let words: Vec<&str> = holder.split_whitespace().collect();
-    words.is_empty() || (0..words.len()).any(|start| owner.named_by(&words[start..]).is_some())
+    words.is_empty() || (0..words.len()).any(|start| owner.match_name(&words[start..]).is_some())
 }
 
 /// Reads the `transaction` records, and adds the accounts of the person's statements to `owner`.
@@ -301,7 +304,7 @@ fn read_movements(
         let company = if row.is_given() {
             Some(row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default())
         } else {
-            row::folder(&row.source).filter(|company| asked_companies.contains(*company))
+            row::import_folder(&row.source).filter(|company| asked_companies.contains(*company))
         };
         movements.add(row, company, owner, zone);
     });
@@ -314,7 +317,7 @@ fn read_movements(
 type BankKey = (bool, Decimal, Date, usize);
 
 /// Drops what a company lists if a bank's file shows it too. The movements are sorted by day.
-fn drop_booked(movements: &mut Vec<Movement>) {
+fn drop_duplicates_of_bank_rows(movements: &mut Vec<Movement>) {
     if movements.iter().all(|movement| movement.company.is_none()) {
         return;
     }
@@ -348,11 +351,16 @@ fn find_bank_row(
 ) -> Option<BankKey> {
     let company = listed.company.as_ref()?;
     let Payment { amount, day, .. } = listed.payment;
-    let earliest = (listed.is_credit, amount, shifted(day, -BOOKED_WITHIN), 0);
+    let earliest = (
+        listed.is_credit,
+        amount,
+        add_days(day, -BOOKING_DELAY_MAX_DAYS),
+        0,
+    );
     let latest = (
         listed.is_credit,
         amount,
-        shifted(day, BOOKED_WITHIN),
+        add_days(day, BOOKING_DELAY_MAX_DAYS),
         usize::MAX,
     );
 

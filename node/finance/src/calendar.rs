@@ -5,7 +5,7 @@ use jiff::{civil::Date, tz::TimeZone};
 pub(crate) const DAY_SECONDS: i64 = 86_400;
 
 /// Parses a date, or a timestamp as its local date.
-pub(crate) fn day(text: &str, zone: &TimeZone) -> Option<Date> {
+pub(crate) fn parse_day(text: &str, zone: &TimeZone) -> Option<Date> {
     let day = text
         .parse::<jiff::Timestamp>()
         .map(|at| zone.to_datetime(at).date())
@@ -20,12 +20,12 @@ pub fn days_between(earlier: Date, later: Date) -> i64 {
 }
 
 /// The day so many days later.
-pub fn shifted(day: Date, days: i64) -> Date {
+pub fn add_days(day: Date, days: i64) -> Date {
     day.saturating_add(jiff::Span::new().days(days))
 }
 
 /// When the first day begins and the last one ends, in seconds since 1970.
-pub(crate) fn seconds_of(first: Date, last: Date, zone: &TimeZone) -> Option<(i64, i64)> {
+pub(crate) fn unix_seconds_range(first: Date, last: Date, zone: &TimeZone) -> Option<(i64, i64)> {
     let midnight = |day: Date| {
         let start = day.to_zoned_datetime(zone.clone()).ok()?;
         Some(start.timestamp().as_second())

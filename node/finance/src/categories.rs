@@ -7,7 +7,7 @@ use crate::{label, row::Row};
 /// The category of a card repayment when the card's own payments were not imported.
 pub const CARD: &str = category::CARD;
 /// The category of a payment that is left out because it went to the person's own account.
-pub(crate) const OWN: &str = "own";
+pub(crate) const OWN_TRANSFER: &str = "own";
 /// The category of a card repayment that is left out because the card's own payments are counted,
 /// or predate the statements.
 pub(crate) const REPAID: &str = "repaid";
@@ -21,17 +21,19 @@ pub(crate) const SERVICES: &str = "services";
 pub(crate) const SHOPPING: &str = "shopping";
 
 /// Returns the name of each group that a payment can be counted in. A name may be repeated.
-pub fn groups() -> impl Iterator<Item = &'static str> {
-    category::ALL.into_iter().chain([CARD, OWN, REPAID, FUTURE])
+pub fn all_groups() -> impl Iterator<Item = &'static str> {
+    category::ALL
+        .into_iter()
+        .chain([CARD, OWN_TRANSFER, REPAID, FUTURE])
 }
 
 /// The category with this id, if a person may choose it.
 #[must_use]
-pub fn category_named(id: &str) -> Option<&'static str> {
-    if id == OWN {
-        Some(OWN)
+pub fn parse_category(id: &str) -> Option<&'static str> {
+    if id == OWN_TRANSFER {
+        Some(OWN_TRANSFER)
     } else {
-        category::named(id)
+        category::from_id(id)
     }
 }
 
@@ -41,8 +43,8 @@ pub(crate) fn typed_category(row: &Row) -> Option<&'static str> {
         return None;
     }
 
-    let text = row.label("category");
-    category_named(text)
-        .or_else(|| label::is_savings(text).then_some(OWN))
-        .or_else(|| trades::of_heading(text))
+    let text = row.short_text("category");
+    parse_category(text)
+        .or_else(|| label::is_savings(text).then_some(OWN_TRANSFER))
+        .or_else(|| trades::category_of_heading(text))
 }

@@ -25,7 +25,7 @@ use jiff::{Span, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, RoundingStrategy, prelude::ToPrimitive};
 use strum::IntoStaticStr;
 
-use crate::{Books, Payment, readings::Reading};
+use crate::{Books, Payment, readings::MeterReading};
 
 /// The lower ends of the age bands.
 pub const AGE_BANDS: [i16; 6] = [0, 18, 26, 35, 50, 65];
@@ -51,7 +51,7 @@ const WHOLE_DAY_S: i64 = 23 * HOUR_S;
 /// The data that an answer needs and the node does not have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum Lack {
+pub enum MissingData {
     Birthday,
     /// A postcode, or a country that Allod knows.
     Address,
@@ -60,7 +60,7 @@ pub enum Lack {
     Statements,
 }
 
-impl Lack {
+impl MissingData {
     /// The word on the command line and in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -72,17 +72,17 @@ impl Lack {
 #[derive(Clone, Debug)]
 pub struct AsOf {
     /// The first day of the month.
-    pub first: Date,
+    pub first_day: Date,
     zone: TimeZone,
 }
 
 impl AsOf {
     /// The month that this moment lies in, in this time zone.
     #[must_use]
-    pub fn at(now: Timestamp, zone: TimeZone) -> Self {
+    pub fn month_containing(now: Timestamp, zone: TimeZone) -> Self {
         let local_time = zone.to_datetime(to_jiff(now).unwrap_or_default());
         Self {
-            first: local_time.date().first_of_month(),
+            first_day: local_time.date().first_of_month(),
             zone,
         }
     }
@@ -90,10 +90,10 @@ impl AsOf {
     /// The month as the engine stores it.
     #[must_use]
     pub fn month(&self) -> Month {
-        let ends = self.start_of(self.first.saturating_add(Span::new().months(1)));
+        let ends = self.start_of(self.first_day.saturating_add(Span::new().months(1)));
         Month {
-            year: self.first.year(),
-            month: self.first.month(),
+            year: self.first_day.year(),
+            month: self.first_day.month(),
             ends,
         }
     }
@@ -109,7 +109,7 @@ impl AsOf {
     }
 
     fn year_before(&self) -> Range<Date> {
-        self.first.saturating_sub(Span::new().years(1))..self.first
+        self.first_day.saturating_sub(Span::new().years(1))..self.first_day
     }
 }
 
@@ -130,25 +130,25 @@ pub fn compute(
     data: &mut impl OwnData,
     answer: ComputedAnswer,
     as_of: &AsOf,
-) -> Result<Scalar, Lack> {
+) -> Result<Scalar, MissingData> {
     match answer {
         ComputedAnswer::Over18 => {
-            let years = age(&data.contact_field("birthday"), as_of)?;
+            let years = age_in_years(&data.contact_field("birthday"), as_of)?;
             Ok(Scalar::Boolean(years >= 18))
         }
         ComputedAnswer::AgeBand => {
-            let years = age(&data.contact_field("birthday"), as_of)?;
-            Ok(Scalar::Integer(i64::from(band(years)).into()))
+            let years = age_in_years(&data.contact_field("birthday"), as_of)?;
+            Ok(Scalar::Integer(i64::from(age_band(years)).into()))
         }
         ComputedAnswer::HomeArea => {
-            let area = area(
+            let area = home_area(
                 &data.contact_field("country"),
                 &data.contact_field("postcode"),
             )?;
             Ok(Scalar::Text(area.to_string()))
         }
         ComputedAnswer::EnergyYearly => {
-            let kwh = yearly(&data.books(), as_of)?;
+            let kwh = yearly_consumption_kwh(&data.books(), as_of)?;
             Ok(Scalar::Integer(kwh.into()))
         }
         ComputedAnswer::NightShare => {
@@ -157,27 +157,27 @@ pub fn compute(
         }
         ComputedAnswer::SpendMonthly => {
             let books = data.books();
-            monthly(&books, books.spending(), SPENDING_STEP, as_of)
+            monthly_mean(&books, books.spending(), SPENDING_STEP, as_of)
         }
         ComputedAnswer::IncomeMonthly => {
             let books = data.books();
             let credits = books.income.iter().map(|credit| (credit, credit.amount));
-            monthly(&books, credits, INCOME_STEP, as_of)
+            monthly_mean(&books, credits, INCOME_STEP, as_of)
         }
     }
 }
 
 /// Whole years on the first of the month. Somebody born on 29 February is a year older on 1 March.
-fn age(birthday: &str, as_of: &AsOf) -> Result<i16, Lack> {
+fn age_in_years(birthday: &str, as_of: &AsOf) -> Result<i16, MissingData> {
     let born = birthday
         .trim()
         .parse::<Date>()
-        .map_err(|_| Lack::Birthday)?;
-    let day = as_of.first;
+        .map_err(|_| MissingData::Birthday)?;
+    let day = as_of.first_day;
 
     // Address books write the year 1604 or 0 for a birthday whose year is not known.
     if born.year() < 1900 || born > day.last_of_month() {
-        return Err(Lack::Birthday);
+        return Err(MissingData::Birthday);
     }
 
     let is_before_birthday = (day.month(), day.day()) < (born.month(), born.day());
@@ -185,7 +185,7 @@ fn age(birthday: &str, as_of: &AsOf) -> Result<i16, Lack> {
     Ok(years.max(0))
 }
 
-fn band(age: i16) -> i16 {
+fn age_band(age: i16) -> i16 {
     AGE_BANDS
         .into_iter()
         .rfind(|lower| *lower <= age)
@@ -193,8 +193,8 @@ fn band(age: i16) -> i16 {
 }
 
 /// The country's code with the first two characters of the postcode.
-fn area(country: &str, postcode: &str) -> Result<Area, Lack> {
-    let country = country::code(country).unwrap_or(country.trim());
+fn home_area(country: &str, postcode: &str) -> Result<Area, MissingData> {
+    let country = country::find_code(country).unwrap_or(country.trim());
 
     // The letters of `F-69003` or `LV-1050` name the country again.
     let is_country = |letters: &str| {
@@ -211,11 +211,11 @@ fn area(country: &str, postcode: &str) -> Result<Area, Lack> {
         .filter(|letter| !letter.is_whitespace())
         .take(2)
         .collect();
-    Area::parse(&format!("{country}-{start}")).ok_or(Lack::Address)
+    Area::parse(&format!("{country}-{start}")).ok_or(MissingData::Address)
 }
 
 /// The nearest multiple of `step` from 0 to `max`. A half is rounded up.
-fn rounded(value: Decimal, step: i64, max: i64) -> i64 {
+fn round_to_step(value: Decimal, step: i64, max: i64) -> i64 {
     let steps = value.clamp(Decimal::ZERO, max.into()) / Decimal::from(step);
     steps
         .round_dp_with_strategy(0, RoundingStrategy::MidpointAwayFromZero)
@@ -225,18 +225,18 @@ fn rounded(value: Decimal, step: i64, max: i64) -> i64 {
 }
 
 /// The mean of the days that have a reading, times 365.
-fn yearly(books: &Books, as_of: &AsOf) -> Result<i64, Lack> {
+fn yearly_consumption_kwh(books: &Books, as_of: &AsOf) -> Result<i64, MissingData> {
     let electricity = books.usage.iter().filter(|usage| usage.is_electricity());
     let days: Vec<Decimal> = electricity
         .flat_map(|usage| usage.days.range(as_of.year_before()))
         .map(|(_, kwh)| *kwh)
         .collect();
     if days.len() < READING_DAYS_MIN {
-        return Err(Lack::Readings);
+        return Err(MissingData::Readings);
     }
 
     let kwh = days.iter().sum::<Decimal>() * Decimal::from(365) / Decimal::from(days.len());
-    Ok(rounded(kwh, YEARLY_STEP_KWH, YEARLY_MAX_KWH))
+    Ok(round_to_step(kwh, YEARLY_STEP_KWH, YEARLY_MAX_KWH))
 }
 
 /// One day's readings of an hour or less.
@@ -251,22 +251,22 @@ struct DayUsage {
 }
 
 /// The percentage of the energy whose readings start from 22:00 to 06:00, by the local clock.
-fn night_share(readings: &[Reading], as_of: &AsOf) -> Result<i64, Lack> {
+fn night_share(readings: &[MeterReading], as_of: &AsOf) -> Result<i64, MissingData> {
     let mut days = usage_by_day(readings, as_of);
     days.retain(|_, day| day.covered_s >= WHOLE_DAY_S);
 
     let total_kwh: Decimal = days.values().map(|day| day.total_kwh).sum();
     let night_kwh: Decimal = days.values().map(|day| day.night_kwh).sum();
     if days.len() < READING_DAYS_MIN || total_kwh <= Decimal::ZERO {
-        return Err(Lack::HourlyReadings);
+        return Err(MissingData::HourlyReadings);
     }
 
     let percent = night_kwh.clamp(Decimal::ZERO, total_kwh) * Decimal::ONE_HUNDRED / total_kwh;
-    Ok(rounded(percent, NIGHT_SHARE_STEP_PERCENT, 100))
+    Ok(round_to_step(percent, NIGHT_SHARE_STEP_PERCENT, 100))
 }
 
 /// Groups the previous year's readings of an hour or less by the local day on which they start.
-fn usage_by_day(readings: &[Reading], as_of: &AsOf) -> BTreeMap<Date, DayUsage> {
+fn usage_by_day(readings: &[MeterReading], as_of: &AsOf) -> BTreeMap<Date, DayUsage> {
     let year = as_of.year_before();
     let mut days = BTreeMap::<Date, DayUsage>::new();
 
@@ -296,15 +296,15 @@ fn usage_by_day(readings: &[Reading], as_of: &AsOf) -> BTreeMap<Date, DayUsage> 
 
 /// The mean of these amounts over the months that the person's own statements have, in their most
 /// frequent currency.
-fn monthly<'b>(
+fn monthly_mean<'b>(
     books: &Books,
     amounts: impl Iterator<Item = (&'b Payment, Decimal)>,
     step: i64,
     as_of: &AsOf,
-) -> Result<Scalar, Lack> {
+) -> Result<Scalar, MissingData> {
     let (currency, months) = main_currency_and_months(books, as_of)
         .filter(|(_, months)| months.len() >= STATEMENT_MONTHS_MIN)
-        .ok_or(Lack::Statements)?;
+        .ok_or(MissingData::Statements)?;
 
     let mut sum = Decimal::ZERO;
     for (line, amount) in amounts {
@@ -312,7 +312,7 @@ fn monthly<'b>(
             sum += amount;
         }
     }
-    let mean = rounded(sum / Decimal::from(months.len()), step, MONTHLY_MAX);
+    let mean = round_to_step(sum / Decimal::from(months.len()), step, MONTHLY_MAX);
 
     // A file may have any text in its currency column, and that text must not be shared.
     let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
@@ -329,7 +329,7 @@ fn main_currency_and_months<'b>(
     let year = as_of.year_before();
     let mut days_by_currency: BTreeMap<&str, Vec<Date>> = BTreeMap::new();
     for line in books.payments.iter().chain(&books.income) {
-        if !line.is_foreign && year.contains(&line.day) {
+        if !line.is_from_company && year.contains(&line.day) {
             days_by_currency
                 .entry(&line.currency)
                 .or_default()

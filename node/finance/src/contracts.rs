@@ -37,10 +37,10 @@ pub struct Contract {
     pub per_year: u8,
     /// The amount of the last payment, unless that one is far from the steady price before it.
     pub price: Decimal,
-    pub last: Date,
-    pub next: Date,
+    pub last_day: Date,
+    pub next_day: Date,
     /// The previous price and the first day of the new one, if the last change was a rise.
-    pub rise: Option<(Decimal, Date)>,
+    pub price_rise: Option<(Decimal, Date)>,
     /// The positions of its payments in `Books::payments`, oldest first.
     pub payments: Vec<usize>,
 }
@@ -48,7 +48,7 @@ pub struct Contract {
 impl Contract {
     /// What it costs in a year at today's price.
     #[must_use]
-    pub fn yearly(&self) -> Decimal {
+    pub fn yearly_cost(&self) -> Decimal {
         self.price * Decimal::from(self.per_year)
     }
 }
@@ -68,7 +68,7 @@ pub(super) fn find(
     // A company's rows do not show that the person's statements continue.
     let newest_own = payments
         .iter()
-        .rfind(|payment| !payment.is_foreign)
+        .rfind(|payment| !payment.is_from_company)
         .unwrap_or(newest);
     let first =
         payments.partition_point(|payment| days_between(payment.day, newest_own.day) > READ_DAYS);
@@ -90,25 +90,26 @@ pub(super) fn find(
 
         let latest = &positions[positions.len().saturating_sub(PAYMENTS_MAX)..];
         for series in series::find(payments, latest, evidence) {
-            let known_until = if series.last().is_foreign {
+            let known_until = if series.last().is_from_company {
                 newest.day
             } else {
                 newest_own.day
             };
-            let days_overdue = days_between(series.next(), known_until);
-            if days_overdue <= MISSED_DAYS.max(series.rhythm.slack()) {
-                contracts.extend(contract(&series));
+            let days_overdue = days_between(series.next_due_day(), known_until);
+            if days_overdue <= MISSED_DAYS.max(series.rhythm.tolerance_days()) {
+                contracts.extend(to_contract(&series));
             }
         }
     }
 
-    contracts.sort_by(|a, b| (a.next, &a.key, &a.payments).cmp(&(b.next, &b.key, &b.payments)));
+    contracts
+        .sort_by(|a, b| (a.next_day, &a.key, &a.payments).cmp(&(b.next_day, &b.key, &b.payments)));
     contracts
 }
 
-fn contract(series: &Series<'_>) -> Option<Contract> {
+fn to_contract(series: &Series<'_>) -> Option<Contract> {
     let last = series.last();
-    let (price, rise) = series.price();
+    let (price, rise) = series.price_and_rise();
     let payee = last.payee.as_ref()?;
     Some(Contract {
         key: payee.key.clone(),
@@ -118,9 +119,9 @@ fn contract(series: &Series<'_>) -> Option<Contract> {
         rhythm: series.rhythm,
         per_year: series.per_year(),
         price,
-        last: last.day,
-        next: series.next(),
-        rise,
+        last_day: last.day,
+        next_day: series.next_due_day(),
+        price_rise: rise,
         payments: series.positions.clone(),
     })
 }

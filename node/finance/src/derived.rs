@@ -11,13 +11,13 @@ use crate::Books;
 
 /// At most one value of each type.
 #[derive(Default)]
-pub(super) struct Derived(Mutex<Vec<Arc<dyn Any + Send + Sync>>>);
+pub(super) struct DerivedCache(Mutex<Vec<Arc<dyn Any + Send + Sync>>>);
 
 impl Books {
     /// Returns the value of this type that was derived from these books, and calls `derive` if
     /// there is none yet.
-    pub fn derived<T: Any + Send + Sync>(&self, derive: impl FnOnce(&Self) -> T) -> Arc<T> {
-        let cached = locked(&self.derived.0)
+    pub fn get_or_derive<T: Any + Send + Sync>(&self, derive: impl FnOnce(&Self) -> T) -> Arc<T> {
+        let cached = locked(&self.derived_cache.0)
             .iter()
             .find_map(|value| Arc::clone(value).downcast().ok());
         if let Some(value) = cached {
@@ -26,7 +26,7 @@ impl Books {
 
         // The lock is free meanwhile, so that one value can be derived from another.
         let value = Arc::new(derive(self));
-        let mut cache = locked(&self.derived.0);
+        let mut cache = locked(&self.derived_cache.0);
         cache.retain(|other| !other.is::<T>());
         cache.push(value.clone());
         value

@@ -7,51 +7,51 @@ use std::{
     sync::LazyLock,
 };
 
-use allod_formats::payee::{Texts, key, means::Means};
+use allod_formats::payee::{PaymentTexts, key, means::Means};
 use itertools::Itertools;
 use serde::Deserialize;
 
 use super::owner::Owner;
 
-type Set = HashSet<String>;
+type WordSet = HashSet<String>;
 
 /// The word lists of `words.toml`, which explains each.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Lists {
-    card: Set,
-    transfer: Set,
-    debit: Set,
-    savings: Set,
-    always_own: Set,
-    not_savings: Set,
+struct WordLists {
+    card: WordSet,
+    transfer: WordSet,
+    debit: WordSet,
+    savings: WordSet,
+    always_own: WordSet,
+    not_savings: WordSet,
     savings_banks: Vec<String>,
-    refund: Set,
-    income: Set,
-    borrowed: Set,
-    marketplaces: Set,
-    funding: Set,
-    repayment: Set,
-    repayment_alone: Set,
-    issuers: Set,
-    received: Set,
+    refund: WordSet,
+    income: WordSet,
+    borrowed: WordSet,
+    marketplaces: WordSet,
+    funding: WordSet,
+    repayment: WordSet,
+    repayment_alone: WordSet,
+    issuers: WordSet,
+    received: WordSet,
     brands: Vec<Vec<String>>,
-    filler: Set,
-    titles: Set,
-    and: Set,
-    to: Set,
-    from: Set,
-    ends: Set,
-    forms: Set,
-    banks: Set,
+    filler: WordSet,
+    titles: WordSet,
+    and: WordSet,
+    to: WordSet,
+    from: WordSet,
+    ends: WordSet,
+    forms: WordSet,
+    banks: WordSet,
 }
 
-static LISTS: LazyLock<Lists> = LazyLock::new(|| {
+static LISTS: LazyLock<WordLists> = LazyLock::new(|| {
     toml::from_str(include_str!("words.toml")).expect("the table is built in, and a test reads it")
 });
 
 /// The most words in a phrase of the lists.
-const PHRASE_WORDS: usize = 3;
+const PHRASE_WORDS_MAX: usize = 3;
 
 /// The counterparty of a movement.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,7 +86,7 @@ pub(super) struct Label {
     /// The other side issues cards.
     pub(super) is_issuer: bool,
     /// The [`card_marks`] of the label, if it is a repayment.
-    pub(super) marks: BTreeSet<String>,
+    pub(super) card_marks: BTreeSet<String>,
 }
 
 /// One word of a label, as [`key`] writes it.
@@ -99,7 +99,7 @@ struct Word {
 }
 
 impl Word {
-    fn is_in(&self, set: &Set) -> bool {
+    fn is_in(&self, set: &WordSet) -> bool {
         set.contains(&self.text)
     }
 
@@ -112,7 +112,7 @@ impl Word {
     }
 
     /// Whether it cannot be part of a name.
-    fn names_nobody(&self) -> bool {
+    fn is_boilerplate(&self) -> bool {
         let lists = &*LISTS;
         let sets = [
             &lists.filler,
@@ -126,7 +126,7 @@ impl Word {
     }
 }
 
-fn words(text: &str) -> Vec<Word> {
+fn split_words(text: &str) -> Vec<Word> {
     let mut words = Vec::new();
     let mut rest = text;
     let mut previous_gap = "";
@@ -169,22 +169,22 @@ fn phrases(text: &str) -> Vec<&str> {
             .match_indices(' ')
             .map(|(index, _)| index)
             .chain([rest.len()]);
-        phrases.extend(ends.take(PHRASE_WORDS).map(|end| &rest[..end]));
+        phrases.extend(ends.take(PHRASE_WORDS_MAX).map(|end| &rest[..end]));
     }
     phrases
 }
 
-fn has(phrases: &[&str], set: &Set) -> bool {
+fn contains_any(phrases: &[&str], set: &WordSet) -> bool {
     phrases.iter().any(|phrase| set.contains(*phrase))
 }
 
-fn joined<'w>(words: impl IntoIterator<Item = &'w Word>) -> String {
+fn join_words<'w>(words: impl IntoIterator<Item = &'w Word>) -> String {
     words.into_iter().map(|word| &word.text).join(" ")
 }
 
 /// Whether a bank's own category says that money stayed with its owner.
 pub(super) fn is_savings(category: &str) -> bool {
-    has(&phrases(&key(category)), &LISTS.savings)
+    contains_any(&phrases(&key(category)), &LISTS.savings)
 }
 
 /// Whether the name of an account shows that it is a card's.
@@ -199,12 +199,12 @@ pub(super) fn is_card_account(name: &str) -> bool {
     is_brand
         || [&LISTS.card, &LISTS.issuers, &LISTS.repayment_alone]
             .iter()
-            .any(|set| has(&name_phrases, set))
+            .any(|set| contains_any(&name_phrases, set))
 }
 
 /// Whether the name of an account says that money which goes there is not saved, as a loan's does.
 pub(super) fn is_not_savings(name: &str) -> bool {
-    has(&phrases(&key(name)), &LISTS.not_savings)
+    contains_any(&phrases(&key(name)), &LISTS.not_savings)
 }
 
 /// Whether people also sell through the company with this key, so that its transfers may be income.
@@ -214,7 +214,7 @@ pub(super) fn is_marketplace(key: &str) -> bool {
 
 /// How money moved. `stated` is what the bank's own words say. Without it, the first phrase that
 /// names a means decides.
-fn means_of(stated: Option<Means>, phrases: &[&str]) -> Means {
+fn detect_means(stated: Option<Means>, phrases: &[&str]) -> Means {
     match stated {
         Some(means @ (Means::Card | Means::DirectDebit)) => means,
         Some(_) => Means::Transfer,
@@ -248,7 +248,7 @@ pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
         }
     }
 
-    for word in words(text) {
+    for word in split_words(text) {
         if let Some(names) = LISTS.brands.iter().find(|names| names.contains(&word.text)) {
             marks.insert(names[0].clone());
         }
@@ -259,7 +259,11 @@ pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
 impl Label {
     /// Reads a movement's counterparty, description and type. `stated_means` is what the bank's own
     /// words say about how money moved.
-    pub(super) fn read(texts: &Texts<'_>, stated_means: Option<Means>, owner: &Owner) -> Self {
+    pub(super) fn parse(
+        texts: &PaymentTexts<'_>,
+        stated_means: Option<Means>,
+        owner: &Owner,
+    ) -> Self {
         let lists = &*LISTS;
         let is_credit = texts.is_credit;
         let type_text = texts
@@ -268,25 +272,25 @@ impl Label {
             .copied()
             .find(|text| !text.is_empty())
             .unwrap_or_default();
-        let counterparty = words(texts.counterparty);
-        let description = words(texts.description);
-        let booking = words(type_text);
+        let counterparty = split_words(texts.counterparty);
+        let description = split_words(texts.description);
+        let booking = split_words(type_text);
         let all_words = || booking.iter().chain(&counterparty).chain(&description);
 
-        let text = mask_savings_banks(joined(all_words()));
+        let text = mask_savings_banks(join_words(all_words()));
         let label_phrases = phrases(&text);
-        let mentions = |set| has(&label_phrases, set);
-        let means = means_of(stated_means, &label_phrases);
+        let mentions = |set| contains_any(&label_phrases, set);
+        let means = detect_means(stated_means, &label_phrases);
 
         let tags = if is_credit { &lists.from } else { &lists.to };
         let is_french = label_phrases
             .iter()
             .any(|phrase| matches!(*phrase, "vir" | "virt" | "virement"));
-        let side = Side::of(&counterparty, tags, Column::Counterparty)
-            .or_else(|| Side::of(&description, tags, Column::Description));
+        let side = PartyWords::find(&counterparty, tags, Column::Counterparty)
+            .or_else(|| PartyWords::find(&description, tags, Column::Description));
         let party = side
             .as_ref()
-            .map_or(Party::Nobody, |side| side.party(owner, is_french));
+            .map_or(Party::Nobody, |side| side.classify(owner, is_french));
         let is_issuer = side.is_some_and(|side| side.is_card_issuer());
         let is_relative =
             names_relative(&counterparty, owner) || names_relative(&description, owner);
@@ -305,7 +309,7 @@ impl Label {
         let is_to_owner = party == Party::Owner && means != Means::Card;
         let names_only_banks = || {
             all_words().all(|word| {
-                word.names_nobody() || word.is_in(&lists.banks) || word.is_in(&lists.ends)
+                word.is_boilerplate() || word.is_in(&lists.banks) || word.is_in(&lists.ends)
             })
         };
         let is_repayment = is_issuer
@@ -328,7 +332,7 @@ impl Label {
             is_borrowed: mentions(&lists.borrowed),
             is_repayment,
             is_issuer,
-            marks: if is_repayment {
+            card_marks: if is_repayment {
                 card_marks(&[texts.counterparty, texts.description, type_text].join(" "))
             } else {
                 BTreeSet::new()
@@ -355,7 +359,7 @@ enum Column {
 }
 
 /// The part of a label that names the counterparty.
-struct Side<'w> {
+struct PartyWords<'w> {
     words: &'w [Word],
     /// Where the name begins, after the bank's words and titles.
     start: usize,
@@ -363,12 +367,12 @@ struct Side<'w> {
     is_exact: bool,
 }
 
-impl<'w> Side<'w> {
+impl<'w> PartyWords<'w> {
     /// Finds the counterparty's name in `all`. It follows the first of `tags`, if there is one.
-    fn of(all: &'w [Word], tags: &Set, column: Column) -> Option<Self> {
+    fn find(all: &'w [Word], tags: &WordSet, column: Column) -> Option<Self> {
         let tag = all.iter().position(|word| word.is_tag && word.is_in(tags));
         let words = &all[tag.map_or(0, |tag| tag + 1)..];
-        let start = words.iter().position(|word| !word.names_nobody())?;
+        let start = words.iter().position(|word| !word.is_boilerplate())?;
 
         let is_end = |word: &Word| {
             word.is_tag || word.is_code() || word.is_in(&LISTS.ends) || word.is_in(&LISTS.savings)
@@ -391,7 +395,7 @@ impl<'w> Side<'w> {
     }
 
     fn is_card_issuer(&self) -> bool {
-        let name = joined(self.name());
+        let name = join_words(self.name());
         phrases(&name)
             .iter()
             .any(|phrase| name.starts_with(phrase) && LISTS.issuers.contains(*phrase))
@@ -411,17 +415,17 @@ impl<'w> Side<'w> {
             return false;
         }
 
-        let Some(length) = owner.named_by(&texts) else {
+        let Some(length) = owner.match_name(&texts) else {
             return false;
         };
         match self.words.get(from + length) {
             None => true,
             Some(next) if next.is_joined || next.is_in(&LISTS.forms) => false,
-            Some(next) => !self.is_exact || next.names_nobody() || next.is_in(&LISTS.banks),
+            Some(next) => !self.is_exact || next.is_boilerplate() || next.is_in(&LISTS.banks),
         }
     }
 
-    fn party(&self, owner: &Owner, is_french: bool) -> Party {
+    fn classify(&self, owner: &Owner, is_french: bool) -> Party {
         // An initial may look like one of the bank's words, so the name may begin among them.
         let mut starts = self.start.saturating_sub(2)..=self.start;
         if starts.any(|from| self.names_owner_at(from, owner, is_french)) {
@@ -431,13 +435,13 @@ impl<'w> Side<'w> {
         let name: Vec<&Word> = self
             .name()
             .iter()
-            .filter(|word| !word.names_nobody())
+            .filter(|word| !word.is_boilerplate())
             .collect();
         match name[..] {
             [] => Party::Nobody,
             _ if name.iter().any(|word| word.is_in(&LISTS.banks)) => Party::Bank,
             [_] => Party::Unsure,
-            _ => Party::Other(joined(name)),
+            _ => Party::Other(join_words(name)),
         }
     }
 }
@@ -450,11 +454,11 @@ fn names_relative(words: &[Word], owner: &Owner) -> bool {
         |index: usize| is_name_at(index + 1) || (index > 0 && is_name_at(index - 1));
 
     let has_family_name =
-        (0..texts.len()).any(|index| owner.is_family(texts[index]) && has_name_beside(index));
-    has_family_name && (0..texts.len()).all(|index| owner.named_by(&texts[index..]).is_none())
+        (0..texts.len()).any(|index| owner.is_family_name(texts[index]) && has_name_beside(index));
+    has_family_name && (0..texts.len()).all(|index| owner.match_name(&texts[index..]).is_none())
 }
 
 fn may_be_name(word: &Word) -> bool {
     let other_words = [&LISTS.savings, &LISTS.ends, &LISTS.banks];
-    !word.is_tag && !word.names_nobody() && !other_words.iter().any(|set| word.is_in(set))
+    !word.is_tag && !word.is_boilerplate() && !other_words.iter().any(|set| word.is_in(set))
 }

@@ -19,7 +19,7 @@ pub mod contracts;
 pub mod corrections;
 mod derived;
 mod label;
-mod labels;
+mod label_cache;
 mod movement;
 mod owner;
 mod payment;
@@ -31,14 +31,14 @@ pub mod tariff;
 mod transfers;
 
 pub use self::{
-    books::{Books, KINDS},
-    calendar::{days_between, shifted},
-    categories::{CARD, FUTURE, groups},
+    books::{BOOK_KINDS, Books},
+    calendar::{add_days, days_between},
+    categories::{CARD, FUTURE, all_groups},
     payment::Payment,
 };
 use self::{
-    calendar::{DAY_SECONDS, day, seconds_of},
-    categories::{GROCERIES, INSURANCE, OWN, REPAID, SERVICES, SHOPPING},
-    row::amount,
+    calendar::{DAY_SECONDS, parse_day, unix_seconds_range},
+    categories::{GROCERIES, INSURANCE, OWN_TRANSFER, REPAID, SERVICES, SHOPPING},
+    row::parse_amount,
     sums::INCOME,
 };

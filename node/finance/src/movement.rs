@@ -2,18 +2,19 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::payee::{self, Payee, Texts, means::Means};
+use allod_formats::payee::{self, Payee, PaymentTexts, means::Means};
 use jiff::tz::TimeZone;
 use rust_decimal::Decimal;
 
 use super::{
-    CARD, Payment, amount,
+    CARD, Payment,
     categories::typed_category,
-    day, label,
+    label,
     label::{Label, Party},
-    labels::{Labels, Reading},
+    label_cache::{LabelCache, ParsedTexts},
     owner::Owner,
-    row::{Row, compact},
+    parse_amount, parse_day,
+    row::{Row, compact_reference},
 };
 
 /// The most currencies, since each gets its own sums and chart. The person's rows and companies'
@@ -43,7 +44,7 @@ pub(super) struct Movement {
     /// Whether the person gave a category to this very payment, and not to its payee.
     pub(super) has_own_category: bool,
     /// Whether the person marked this very credit as a refund.
-    pub(super) is_said_refund: bool,
+    pub(super) is_marked_refund: bool,
     pub(super) role: Role,
     pub(super) label: Arc<Label>,
     /// The index of its account or file in [`Movements::ledgers`].
@@ -51,18 +52,18 @@ pub(super) struct Movement {
     /// The company that listed it, if it comes from a gift or an answer.
     pub(super) company: Option<Arc<str>>,
     /// Few movements have any, and all of them are in memory at once.
-    numbers: Option<Box<Numbers>>,
+    numbers: Option<Box<AccountNumbers>>,
 }
 
-/// The accounts that a movement may name, each in the form of [`compact`].
-struct Numbers {
+/// The accounts that a movement may name, each in the form of [`compact_reference`].
+struct AccountNumbers {
     other_account: String,
     /// The description, if it may hold the IBAN that a transfer went to.
     in_label: String,
 }
 
 impl Movement {
-    /// The counterparty's account in the form of [`compact`], or an empty text.
+    /// The counterparty's account in the form of [`compact_reference`], or an empty text.
     pub(super) fn other_account(&self) -> &str {
         self.numbers
             .as_ref()
@@ -111,7 +112,7 @@ impl Movement {
 
 /// One account's statements, or one file if it names no account.
 pub(super) struct Ledger {
-    /// The account in the form of [`compact`]. It is empty for a file.
+    /// The account in the form of [`compact_reference`]. It is empty for a file.
     pub(super) account: String,
     /// The account as it is written, and the file that first showed it.
     pub(super) names: [String; 2],
@@ -124,25 +125,25 @@ pub(super) struct Movements {
     pub(super) ledgers: Vec<Ledger>,
     /// The number of rows that were left out because of [`CURRENCIES_MAX`].
     pub(super) skipped: u64,
-    places: HashMap<String, usize>,
-    labels: Labels,
+    ledger_by_name: HashMap<String, usize>,
+    labels: LabelCache,
     /// The currencies of the person's own rows, and those of companies' rows.
     currencies: [Vec<Arc<str>>; 2],
 }
 
-impl Numbers {
+impl AccountNumbers {
     /// Returns `None` if the row names no account.
-    fn read(row: &Row, description: &str, reading: &Reading) -> Option<Box<Self>> {
+    fn read(row: &Row, description: &str, reading: &ParsedTexts) -> Option<Box<Self>> {
         let may_name_account = matches!(reading.label.means, Means::Transfer | Means::Unknown)
             && !is_cash_or_fee(reading.category);
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
         let in_label = if may_name_account && has_digits {
-            compact(description)
+            compact_reference(description)
         } else {
             String::new()
         };
 
-        let other_account = compact(row.label("counterparty_account"));
+        let other_account = compact_reference(row.short_text("counterparty_account"));
         if other_account.is_empty() && in_label.is_empty() {
             return None;
         }
@@ -158,7 +159,7 @@ fn is_cash_or_fee(category: &str) -> bool {
 }
 
 /// Classifies a row by itself, before it is compared with any other.
-fn guess_role(row: &Row, reading: &Reading, is_credit: bool, company: Option<&str>) -> Role {
+fn guess_role(row: &Row, reading: &ParsedTexts, is_credit: bool, company: Option<&str>) -> Role {
     // QIF marks a transfer between the owner's accounts with the other account in brackets as its
     // category.
     let other = row.text("counterparty_account");
@@ -199,18 +200,20 @@ impl Movements {
         owner: &mut Owner,
         zone: &TimeZone,
     ) -> Option<()> {
-        let signed = amount(row.label("amount")).filter(|amount| !amount.is_zero())?;
+        let signed = parse_amount(row.short_text("amount")).filter(|amount| !amount.is_zero())?;
         let day = ["date", "at", "value_date"]
             .iter()
-            .find_map(|field| day(row.label(field), zone))?;
-        let currency = self.currency(row.label("currency"), company.is_some())?;
+            .find_map(|field| parse_day(row.short_text(field), zone))?;
+        let currency = self.intern_currency(row.short_text("currency"), company.is_some())?;
 
         let is_credit = signed > Decimal::ZERO;
-        let texts = Texts::of(|field| row.label(field), is_credit, owner.country);
-        let reading = self.labels.read(&texts, owner);
+        let texts =
+            PaymentTexts::from_fields(|field| row.short_text(field), is_credit, owner.country);
+        let reading = self.labels.parse(&texts, owner);
         let role = guess_role(row, &reading, is_credit, company);
-        let numbers = Numbers::read(row, texts.description, &reading);
-        let ledger = self.ledger(row, if company.is_none() { Some(owner) } else { None });
+        let numbers = AccountNumbers::read(row, texts.description, &reading);
+        let ledger =
+            self.find_or_add_ledger(row, if company.is_none() { Some(owner) } else { None });
         let typed = typed_category(row);
 
         self.all.push(Movement {
@@ -222,12 +225,12 @@ impl Movements {
                 payee: reading.payee,
                 category: typed.unwrap_or(reading.category),
                 is_guessed: typed.is_none(),
-                is_foreign: company.is_some(),
+                is_from_company: company.is_some(),
                 means: reading.paid_by,
             },
             is_credit,
             has_own_category: typed.is_some(),
-            is_said_refund: false,
+            is_marked_refund: false,
             role,
             label: reading.label,
             ledger,
@@ -239,7 +242,7 @@ impl Movements {
 
     /// Returns the shared code of a currency. If there are too many already, counts the row as
     /// skipped and returns `None`.
-    fn currency(&mut self, text: &str, is_from_company: bool) -> Option<Arc<str>> {
+    fn intern_currency(&mut self, text: &str, is_from_company: bool) -> Option<Arc<str>> {
         let currency = match text.trim() {
             "€" => "EUR".to_owned(),
             "£" => "GBP".to_owned(),
@@ -261,23 +264,23 @@ impl Movements {
 
     /// Returns the index of a row's ledger, which is added if it is new. `owner` gets its account,
     /// and is `None` if a company listed the row.
-    fn ledger(&mut self, row: &Row, owner: Option<&mut Owner>) -> usize {
+    fn find_or_add_ledger(&mut self, row: &Row, owner: Option<&mut Owner>) -> usize {
         let account_text = if owner.is_some() {
-            row.label("account")
+            row.short_text("account")
         } else {
             ""
         };
-        let account = compact(account_text);
+        let account = compact_reference(account_text);
         let name = if account.is_empty() {
             &row.source
         } else {
             &account
         };
-        if let Some(index) = self.places.get(name) {
+        if let Some(index) = self.ledger_by_name.get(name) {
             return *index;
         }
 
-        self.places.insert(name.clone(), self.ledgers.len());
+        self.ledger_by_name.insert(name.clone(), self.ledgers.len());
         if let Some(owner) = owner {
             owner.add_account(account_text);
         }
@@ -295,7 +298,7 @@ impl Movements {
         let labels = std::mem::take(&mut self.labels);
         for movement in &mut self.all {
             if let Some(payee) = &mut movement.payment.payee {
-                labels.update(payee);
+                labels.upgrade_to_company(payee);
             }
 
             let account = &self.ledgers[movement.ledger].account;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use allod_formats::payee::{brands::Country, key};
 
-use super::row::{compact, label};
+use super::row::{compact_reference, truncate_label};
 
 /// The length of the shortest IBAN. A shorter number may appear in a label by chance.
 const IBAN_MIN: usize = 15;
@@ -29,7 +29,7 @@ struct Name {
 }
 
 /// Gives Müller, Muller and Mueller the same spelling.
-fn spelled(word: &str) -> String {
+fn normalize_spelling(word: &str) -> String {
     let pairs = [
         ("ß", "ss"),
         ("œ", "o"),
@@ -50,14 +50,17 @@ fn spelled(word: &str) -> String {
     word
 }
 
-fn parts(text: &str) -> Vec<String> {
-    key(text).split_whitespace().map(spelled).collect()
+fn normalized_words(text: &str) -> Vec<String> {
+    key(text)
+        .split_whitespace()
+        .map(normalize_spelling)
+        .collect()
 }
 
 impl Owner {
     /// Adds a full name, given name first. A single word is ignored, since it identifies nobody.
     pub(super) fn add_name(&mut self, name: &str) {
-        let mut words: Vec<&str> = label(name).split_whitespace().collect();
+        let mut words: Vec<&str> = truncate_label(name).split_whitespace().collect();
         let is_title = |word: &&str| {
             matches!(
                 key(word).as_str(),
@@ -68,9 +71,9 @@ impl Owner {
 
         if let [given, middle @ .., family] = &words[..] {
             let name = Name {
-                given: parts(given),
-                middle: parts(&middle.join(" ")),
-                family: parts(family),
+                given: normalized_words(given),
+                middle: normalized_words(&middle.join(" ")),
+                family: normalized_words(family),
             };
             if !name.given.is_empty() && !name.family.is_empty() {
                 self.names.push(name);
@@ -80,7 +83,7 @@ impl Owner {
 
     /// Adds an account, unless its name has no digit.
     pub(super) fn add_account(&mut self, account: &str) {
-        let account = compact(label(account));
+        let account = compact_reference(truncate_label(account));
         let is_new = account.bytes().any(|letter| letter.is_ascii_digit())
             && self.accounts.insert(account.clone());
         if is_new && account.len() >= IBAN_MIN && self.ibans.len() < SEARCHED_MAX {
@@ -109,35 +112,35 @@ impl Owner {
         self.accounts.contains(account)
     }
 
-    /// Whether a label in the form of [`compact`] holds one of the owner's IBANs other than
-    /// `except`.
+    /// Whether a label in the form of [`compact_reference`] holds one of the owner's IBANs other
+    /// than `except`.
     pub(super) fn has_iban_in(&self, label: &str, except: &str) -> bool {
         self.ibans
             .iter()
             .any(|iban| iban != except && label.contains(iban))
     }
 
-    pub(super) fn is_family(&self, word: &str) -> bool {
+    pub(super) fn is_family_name(&self, word: &str) -> bool {
         if !self.has_name() {
             return false;
         }
-        let word = spelled(word);
+        let word = normalize_spelling(word);
         self.names.iter().any(|name| name.family.contains(&word))
     }
 
     /// Returns how many of the leading words name the owner. They must include the family name, and
     /// the given name or its initial, in any order.
-    pub(super) fn named_by(&self, words: &[&str]) -> Option<usize> {
+    pub(super) fn match_name(&self, words: &[&str]) -> Option<usize> {
         self.names
             .iter()
-            .filter_map(|name| name.begins(words))
+            .filter_map(|name| name.match_prefix(words))
             .max()
     }
 }
 
 impl Name {
     /// Returns how many of the leading words spell this name, if they do.
-    fn begins(&self, words: &[&str]) -> Option<usize> {
+    fn match_prefix(&self, words: &[&str]) -> Option<usize> {
         let initials: String = self
             .given
             .iter()
@@ -155,7 +158,7 @@ impl Name {
 
         let matched: Vec<String> = words
             .iter()
-            .map(|word| spelled(word))
+            .map(|word| normalize_spelling(word))
             .take_while(|word| is_part(word) || is_initial(word))
             .collect();
 

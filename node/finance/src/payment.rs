@@ -21,7 +21,7 @@ pub struct Payment {
     pub is_guessed: bool,
     /// Whether a company listed it, in a gift or an answer. Such a payment says nothing about where
     /// the person's statements end.
-    pub is_foreign: bool,
+    pub is_from_company: bool,
     /// How it was paid. A credit has none, unless it is a salary.
     pub means: Option<Means>,
 }

@@ -11,9 +11,9 @@ use allod_formats::{import::direction_of, payee::key};
 use jiff::{Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
-pub use self::timed::Reading;
-use self::timed::{Counted, DayCounts, Interval};
-use super::{DAY_SECONDS, amount, day, row::Row, shifted};
+pub use self::timed::MeterReading;
+use self::timed::{DayCounts, Interval, MeterDay};
+use super::{DAY_SECONDS, add_days, parse_amount, parse_day, row::Row};
 
 /// The shortest day, when clocks go forward.
 const SHORT_DAY_SECONDS: i64 = 23 * 3_600;
@@ -35,7 +35,7 @@ pub struct Usage {
     pub sources: BTreeMap<String, (Date, Date)>,
     /// For electricity in kWh, the finest readings that there are, oldest first. It is empty for
     /// other quantities.
-    pub readings: Vec<Reading>,
+    pub readings: Vec<MeterReading>,
 }
 
 impl Usage {
@@ -45,31 +45,31 @@ impl Usage {
 }
 
 /// An interned name of a meter or a source, so that no name is copied for each day.
-type Name = usize;
-const UNNAMED: Name = 0;
+type NameId = usize;
+const UNNAMED: NameId = 0;
 
 /// The readings of one meter on one day.
 #[derive(Default)]
-struct Day {
+struct DayReadings {
     /// Whole-day readings by source. Rows of one source add up, as peak and off-peak hours do.
-    whole: Vec<(Name, Decimal)>,
+    whole: Vec<(NameId, Decimal)>,
     /// Readings of less than a day.
     intervals: Vec<Interval>,
     /// This day's even share of longer readings, by source.
-    shares: Vec<(Name, Decimal)>,
+    shares: Vec<(NameId, Decimal)>,
 }
 
-fn add_to(sums: &mut Vec<(Name, Decimal)>, source: Name, amount: Decimal) {
+fn add_to_source(sums: &mut Vec<(NameId, Decimal)>, source: NameId, amount: Decimal) {
     match sums.iter_mut().find(|(known, _)| *known == source) {
         Some((_, sum)) => *sum += amount,
         None => sums.push((source, amount)),
     }
 }
 
-impl Day {
+impl DayReadings {
     /// Decides the day's total. A whole-day reading wins over intervals, and intervals that cover
     /// the day win over shares of longer readings.
-    fn counted(mut self, meter: Name) -> Counted {
+    fn reconcile(mut self, meter: NameId) -> MeterDay {
         self.intervals
             .sort_by_key(|interval| (interval.start_s, -interval.end_s));
         // Of overlapping intervals, the earliest and longest stays.
@@ -83,7 +83,7 @@ impl Day {
             .sum();
         let has_gaps = covered_s < SHORT_DAY_SECONDS;
 
-        let largest = |sums: Vec<(Name, Decimal)>| sums.into_iter().map(|(_, sum)| sum).max();
+        let largest = |sums: Vec<(NameId, Decimal)>| sums.into_iter().map(|(_, sum)| sum).max();
         let whole = match largest(self.whole) {
             None if has_gaps => largest(self.shares),
             whole => whole,
@@ -93,7 +93,7 @@ impl Day {
         } else {
             self.intervals
         };
-        Counted {
+        MeterDay {
             meter,
             total: whole.unwrap_or(interval_sum),
             intervals,
@@ -105,12 +105,12 @@ impl Day {
 #[derive(Default)]
 struct Series {
     /// By day and meter.
-    days: BTreeMap<(Date, Name), Day>,
+    days: BTreeMap<(Date, NameId), DayReadings>,
     sources: BTreeMap<String, (Date, Date)>,
 }
 
 impl Series {
-    fn day_mut(&mut self, day: Date, meter: Name) -> &mut Day {
+    fn day_mut(&mut self, day: Date, meter: NameId) -> &mut DayReadings {
         self.days.entry((day, meter)).or_default()
     }
 
@@ -129,9 +129,9 @@ impl Series {
         for ((day, meter), readings) in self.days {
             let counts = counted.entry(day).or_default();
             if meter == UNNAMED {
-                counts.unnamed.push(readings.counted(meter));
+                counts.unnamed.push(readings.reconcile(meter));
             } else {
-                counts.named.push(readings.counted(meter));
+                counts.named.push(readings.reconcile(meter));
             }
         }
 
@@ -146,7 +146,7 @@ impl Series {
             readings: Vec::new(),
         };
         if usage.is_electricity() {
-            usage.readings = timed::readings(counted, zone);
+            usage.readings = timed::most_detailed_readings(counted, zone);
         }
         usage
     }
@@ -154,7 +154,7 @@ impl Series {
 
 /// How much of the limits has been used.
 #[derive(Default)]
-struct Made {
+struct Budget {
     shares: i64,
     series: usize,
 }
@@ -163,10 +163,10 @@ struct Made {
 pub(super) struct Meters {
     today: Date,
     series: BTreeMap<(String, String), Series>,
-    names: HashMap<String, Name>,
+    names: HashMap<String, NameId>,
     /// One budget for own records and one for given records, so that no gift crowds out the
     /// person's own.
-    made: [Made; 2],
+    budgets: [Budget; 2],
     /// Records that were left out because their budget was used up.
     pub(super) skipped: u64,
 }
@@ -179,12 +179,12 @@ impl Meters {
             today,
             series: BTreeMap::new(),
             names,
-            made: Default::default(),
+            budgets: Default::default(),
             skipped: 0,
         }
     }
 
-    fn name(&mut self, text: &str) -> Name {
+    fn intern(&mut self, text: &str) -> NameId {
         if let Some(id) = self.names.get(text) {
             return *id;
         }
@@ -194,24 +194,24 @@ impl Meters {
     }
 
     /// Adds a `consumption` record.
-    pub(super) fn add(&mut self, row: &Row, zone: &TimeZone) {
-        let Some(amount) = amount(row.label("amount")) else {
+    pub(super) fn add_consumption(&mut self, row: &Row, zone: &TimeZone) {
+        let Some(amount) = parse_amount(row.short_text("amount")) else {
             return;
         };
 
-        let (unit, amount) = match row.label("unit").to_lowercase().as_str() {
+        let (unit, amount) = match row.short_text("unit").to_lowercase().as_str() {
             "kwh" => ("kWh", amount),
             "wh" => ("kWh", amount / Decimal::ONE_THOUSAND),
             "mwh" => ("kWh", amount * Decimal::ONE_THOUSAND),
             "m3" => ("m³", amount),
             // Power and temperature do not add up.
             "w" | "kw" | "va" | "kva" | "°c" => return,
-            _ => (row.label("unit"), amount),
+            _ => (row.short_text("unit"), amount),
         };
-        let commodity = key(row.label("commodity"));
+        let commodity = key(row.short_text("commodity"));
 
         // A company or an earlier import may have written a register's own name.
-        let direction = match row.label("direction") {
+        let direction = match row.short_text("direction") {
             known @ ("" | "drawn" | "fed in" | "net") => known,
             other => direction_of(other),
         };
@@ -224,20 +224,27 @@ impl Meters {
             (_, "eau" | "wasser") => "water",
             (_, other) => other,
         };
-        self.count(row, zone, group, unit, amount);
+        self.add_reading(row, zone, group, unit, amount);
     }
 
     /// Adds a `steps` record.
     pub(super) fn add_steps(&mut self, row: &Row, zone: &TimeZone) {
         if let Some(steps) = ["steps", "count", "amount"]
             .iter()
-            .find_map(|field| amount(row.label(field)))
+            .find_map(|field| parse_amount(row.short_text(field)))
         {
-            self.count(row, zone, "steps", "steps", steps);
+            self.add_reading(row, zone, "steps", "steps", steps);
         }
     }
 
-    fn count(&mut self, row: &Row, zone: &TimeZone, group: &str, unit: &str, amount: Decimal) {
+    fn add_reading(
+        &mut self,
+        row: &Row,
+        zone: &TimeZone,
+        group: &str,
+        unit: &str,
+        amount: Decimal,
+    ) {
         let interval = read_interval(row, amount);
         let days = interval.map_or(1, |interval| {
             (interval.end_s - interval.start_s + DAY_SECONDS / 2) / DAY_SECONDS
@@ -245,11 +252,11 @@ impl Meters {
 
         // The date of a longer reading may be the day on which it was billed.
         let dated = if days <= 1 {
-            day(row.label("date"), zone)
+            parse_day(row.short_text("date"), zone)
         } else {
             None
         };
-        let Some(first) = dated.or_else(|| day(row.label("from"), zone)) else {
+        let Some(first) = dated.or_else(|| parse_day(row.short_text("from"), zone)) else {
             return;
         };
         if days > DAYS_MAX || first > self.today {
@@ -262,9 +269,9 @@ impl Meters {
             return;
         }
 
-        let meter = self.name(row.label("meter"));
-        let source = self.name(&row.source);
-        let last = shifted(first, days.max(1) - 1).min(self.today);
+        let meter = self.intern(row.short_text("meter"));
+        let source = self.intern(&row.source);
+        let last = add_days(first, days.max(1) - 1).min(self.today);
         let series = self.series.entry(quantity).or_default();
         series.extend_source(&row.source, first, last);
 
@@ -273,11 +280,11 @@ impl Meters {
         {
             series.day_mut(first, meter).intervals.push(interval);
         } else if days == 1 {
-            add_to(&mut series.day_mut(first, meter).whole, source, amount);
+            add_to_source(&mut series.day_mut(first, meter).whole, source, amount);
         } else {
-            for offset in (0..days).take_while(|offset| shifted(first, *offset) <= last) {
-                let shares = &mut series.day_mut(shifted(first, offset), meter).shares;
-                add_to(shares, source, daily_share(amount, offset, days));
+            for offset in (0..days).take_while(|offset| add_days(first, *offset) <= last) {
+                let shares = &mut series.day_mut(add_days(first, offset), meter).shares;
+                add_to_source(shares, source, daily_share(amount, offset, days));
             }
         }
     }
@@ -286,7 +293,7 @@ impl Meters {
     fn charge_budget(&mut self, row: &Row, quantity: &(String, String), days: i64) -> bool {
         let shares = if days > 1 { days } else { 0 };
         let is_new = !self.series.contains_key(quantity);
-        let budget = &mut self.made[usize::from(row.is_given())];
+        let budget = &mut self.budgets[usize::from(row.is_given())];
         if budget.shares + shares > SHARES_MAX || (is_new && budget.series == SERIES_MAX) {
             return false;
         }
@@ -297,7 +304,7 @@ impl Meters {
     }
 
     /// Returns the daily totals of each quantity.
-    pub(super) fn usage(self, zone: &TimeZone) -> Vec<Usage> {
+    pub(super) fn into_usage(self, zone: &TimeZone) -> Vec<Usage> {
         self.series
             .into_iter()
             .map(|((group, unit), series)| series.into_usage(group, unit, zone))
@@ -345,13 +352,13 @@ mod tests {
         let cells = pairs
             .map(|(field, text)| Cell {
                 field: field.into(),
-                of: None,
+                value_type: None,
                 text: text.into(),
                 is_typed: false,
             })
             .collect();
 
-        meters.add(
+        meters.add_consumption(
             &Row {
                 id: id.to_owned(),
                 source: source.to_string(),
@@ -390,7 +397,7 @@ mod tests {
         assert!(meters.names.keys().all(|name| name.len() <= 256));
         assert!(
             meters
-                .usage(&TimeZone::UTC)
+                .into_usage(&TimeZone::UTC)
                 .iter()
                 .any(|usage| usage.group == "gas" && usage.days.len() == 790)
         );
@@ -404,7 +411,7 @@ mod tests {
         }
 
         let days = meters
-            .usage(&TimeZone::UTC)
+            .into_usage(&TimeZone::UTC)
             .into_iter()
             .flat_map(|usage| usage.days.into_values());
         days.map(|total| total.normalize().to_string())
@@ -445,7 +452,7 @@ mod tests {
             .parse::<Timestamp>()
             .unwrap()
             .as_second();
-        let shown = |one: Reading| {
+        let shown = |one: MeterReading| {
             format!(
                 "{}+{}={}",
                 (one.start_s - march) / 3_600,
@@ -455,7 +462,7 @@ mod tests {
         };
 
         let readings = meters
-            .usage(&TimeZone::UTC)
+            .into_usage(&TimeZone::UTC)
             .into_iter()
             .flat_map(|usage| usage.readings);
         readings.map(shown).collect::<Vec<_>>().join(" ")

@@ -19,9 +19,9 @@ use super::{
 
 /// A person's credit that is labelled as a refund may come this many days after the payment. A
 /// company's has no limit, and neither has a credit to a card.
-const NAMED_WITHIN: i64 = 400;
+const LABELLED_REFUND_MAX_DAYS: i64 = 400;
 /// Any other credit counts as a refund only within this many days of the purchase.
-const UNNAMED_WITHIN: i64 = 120;
+const UNLABELLED_REFUND_MAX_DAYS: i64 = 120;
 /// A credit is compared with this many recent purchases of each payee, and with `ALIKE_MAX` longer
 /// payee names.
 const COMPARED_MAX: usize = 400;
@@ -30,8 +30,8 @@ const ALIKE_MAX: usize = 16;
 const STRAY_ONE_IN: usize = 20;
 
 /// Marks the refunds among movements that are sorted by day, with each day's debits first.
-pub(super) fn settle(movements: &mut [Movement], ledgers: &[Ledger]) {
-    let is_card_ledger = card_ledgers(movements, ledgers);
+pub(super) fn mark_refunds(movements: &mut [Movement], ledgers: &[Ledger]) {
+    let is_card_ledger = detect_card_ledgers(movements, ledgers);
     let mut purchases = Purchases {
         by_payee: BTreeMap::new(),
         unrefunded: movements
@@ -41,7 +41,7 @@ pub(super) fn settle(movements: &mut [Movement], ledgers: &[Ledger]) {
     };
 
     for index in 0..movements.len() {
-        if movements[index].is_said_refund {
+        if movements[index].is_marked_refund {
             movements[index].role = Role::Refund;
         }
 
@@ -60,7 +60,7 @@ pub(super) fn settle(movements: &mut [Movement], ledgers: &[Ledger]) {
         let may_be_refund = movement.role == Role::Income
             && !movement.label.is_income
             && movement.payment.category != INCOME;
-        if !may_be_refund && !movement.is_said_refund {
+        if !may_be_refund && !movement.is_marked_refund {
             continue;
         }
 
@@ -104,7 +104,7 @@ impl Credit<'_> {
 
     /// Whether it is a refund whatever the amount of its purchase was.
     fn is_certain_refund(&self) -> bool {
-        self.is_card_refund() || self.movement.is_said_refund
+        self.is_card_refund() || self.movement.is_marked_refund
     }
 
     /// How many days before it the purchase may lie.
@@ -113,9 +113,9 @@ impl Credit<'_> {
         if self.is_certain_refund() || (is_labelled && self.payee.is_company()) {
             i64::MAX
         } else if is_labelled {
-            NAMED_WITHIN
+            LABELLED_REFUND_MAX_DAYS
         } else {
-            UNNAMED_WITHIN
+            UNLABELLED_REFUND_MAX_DAYS
         }
     }
 
@@ -126,7 +126,8 @@ impl Credit<'_> {
             return false;
         }
 
-        let is_from_shop = !self.is_transfer() && is_bought(self.movement.payment.category);
+        let is_from_shop =
+            !self.is_transfer() && is_purchase_category(self.movement.payment.category);
         if self.movement.label.is_refund {
             self.is_card_refund() || is_from_shop
         } else {
@@ -149,7 +150,7 @@ impl Purchases {
         let refund = credit.movement;
         let delay_max_days = credit.delay_max_days();
         let is_certain = credit.is_certain_refund();
-        let latest = alike(&self.by_payee, &credit.payee.key)
+        let latest = purchases_from_similar_payees(&self.by_payee, &credit.payee.key)
             .flat_map(|indexes| indexes.iter().rev().take(COMPARED_MAX).copied());
 
         let mut candidates = Vec::new();
@@ -246,7 +247,7 @@ struct LedgerCounts {
 
 /// Whether each ledger is a card's statement: a repayment arrives there or its name says so, and it
 /// pays no bills.
-fn card_ledgers(movements: &[Movement], ledgers: &[Ledger]) -> Vec<bool> {
+fn detect_card_ledgers(movements: &[Movement], ledgers: &[Ledger]) -> Vec<bool> {
     let mut all_counts = vec![LedgerCounts::default(); ledgers.len()];
     for movement in movements {
         let counts = &mut all_counts[movement.ledger];
@@ -268,7 +269,7 @@ fn card_ledgers(movements: &[Movement], ledgers: &[Ledger]) -> Vec<bool> {
     all_counts.into_iter().zip(ledgers).map(is_card).collect()
 }
 
-fn is_bought(category: &str) -> bool {
+fn is_purchase_category(category: &str) -> bool {
     !matches!(
         category,
         OTHER | TRANSFERS | "taxes" | INSURANCE | "health" | "cash" | "bank" | "loans"
@@ -277,7 +278,7 @@ fn is_bought(category: &str) -> bool {
 
 /// Returns the purchases from a payee and from those whose names begin alike, since a refund may
 /// omit or add the town.
-fn alike<'p>(
+fn purchases_from_similar_payees<'p>(
     purchases: &'p BTreeMap<String, Vec<usize>>,
     key: &str,
 ) -> impl Iterator<Item = &'p Vec<usize>> {

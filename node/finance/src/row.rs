@@ -25,7 +25,7 @@ pub struct Row {
 #[derive(Default)]
 pub struct Cell {
     pub field: String,
-    pub of: Option<Type>,
+    pub value_type: Option<Type>,
     pub text: String,
     /// Whether the person typed it, rather than a file or a company.
     pub is_typed: bool,
@@ -41,10 +41,10 @@ impl Row {
             .map_or("", |cell| &cell.text)
     }
 
-    /// A field's value, shortened by the function [`label()`].
+    /// A field's value, shortened by the function [`short_text()`].
     #[must_use]
-    pub fn label(&self, field: &str) -> &str {
-        label(self.text(field))
+    pub fn short_text(&self, field: &str) -> &str {
+        truncate_label(self.text(field))
     }
 
     /// Whether a company gave it, as a gift or in an answer to a rights request.
@@ -55,7 +55,7 @@ impl Row {
 
     /// Reads a field's label as a value. Returns `None` if it is missing or has another form.
     pub fn parse<T: FromStr>(&self, field: &str) -> Option<T> {
-        self.label(field).parse().ok()
+        self.short_text(field).parse().ok()
     }
 
     /// Whether the user typed this field.
@@ -70,7 +70,7 @@ impl From<&ImportItem> for Row {
     fn from(item: &ImportItem) -> Self {
         let cells = item.fields.iter().map(|(field, value)| Cell {
             field: field.as_str().to_owned(),
-            of: Some(value.kind_of()),
+            value_type: Some(value.value_type()),
             text: value.to_string(),
             is_typed: false,
         });
@@ -83,7 +83,7 @@ impl From<&ImportItem> for Row {
 }
 
 /// The folder of an imported file. An answer to a letter is imported as `COMPANY/FILE`.
-pub fn folder(source: &str) -> Option<&str> {
+pub fn import_folder(source: &str) -> Option<&str> {
     let (folder, _file) = source.strip_prefix("import:")?.split_once('/')?;
     Some(folder)
 }
@@ -91,12 +91,12 @@ pub fn folder(source: &str) -> Option<&str> {
 /// The first [`LABEL_MAX_BYTES`] of a text. Labels are copied, so this bounds the memory for each
 /// record.
 #[must_use]
-pub fn label(text: &str) -> &str {
+pub fn truncate_label(text: &str) -> &str {
     &text[..text.floor_char_boundary(LABEL_MAX_BYTES)]
 }
 
 /// The letters and digits of an account's number or of a reference, in capitals.
-pub fn compact(text: &str) -> String {
+pub fn compact_reference(text: &str) -> String {
     text.chars()
         .filter(char::is_ascii_alphanumeric)
         .map(|letter| letter.to_ascii_uppercase())
@@ -104,7 +104,7 @@ pub fn compact(text: &str) -> String {
 }
 
 /// Parses an amount, unless it exceeds [`AMOUNT_MAX`].
-pub(crate) fn amount(text: &str) -> Option<Decimal> {
+pub(crate) fn parse_amount(text: &str) -> Option<Decimal> {
     text.parse::<Decimal>()
         .ok()
         .filter(|amount| amount.abs() < AMOUNT_MAX.into())

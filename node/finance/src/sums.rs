@@ -19,7 +19,7 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 use strum::VariantArray;
 
-use super::{Books, FUTURE, OWN, Payment, REPAID};
+use super::{Books, FUTURE, OWN_TRANSFER, Payment, REPAID};
 
 /// The category of all income.
 pub const INCOME: &str = "income";
@@ -27,14 +27,14 @@ pub const INCOME: &str = "income";
 /// of its purchase.
 pub const REFUNDS: &str = "refunds";
 /// The categories that are no spending.
-pub const NOT_SPENT: [&str; 5] = [INCOME, REFUNDS, OWN, REPAID, FUTURE];
+pub const NON_SPENDING_CATEGORIES: [&str; 5] = [INCOME, REFUNDS, OWN_TRANSFER, REPAID, FUTURE];
 
 /// Every category that can be asked for, those of spending first.
 pub fn categories() -> impl Iterator<Item = &'static str> {
     category::ALL
         .into_iter()
         .chain([category::TRANSFERS, category::CARD, category::OTHER])
-        .chain(NOT_SPENT)
+        .chain(NON_SPENDING_CATEGORIES)
 }
 
 /// What is added up.
@@ -44,25 +44,25 @@ pub enum Flow {
     Spending,
     Income,
     /// Refunds, and debits that are no spending. Both are positive here.
-    LeftOut,
+    Excluded,
 }
 
 impl Flow {
     /// The flow to which a category belongs.
     #[must_use]
-    pub fn of(category: &str) -> Self {
+    pub fn for_category(category: &str) -> Self {
         match category {
             INCOME => Self::Income,
-            _ if NOT_SPENT.contains(&category) => Self::LeftOut,
+            _ if NON_SPENDING_CATEGORIES.contains(&category) => Self::Excluded,
             _ => Self::Spending,
         }
     }
 
-    const fn lists(self) -> &'static [List] {
+    const fn lists(self) -> &'static [PaymentList] {
         match self {
-            Self::Spending => &[List::Refunds, List::Payments],
-            Self::Income => &[List::Income],
-            Self::LeftOut => &[List::Refunds, List::LeftOut],
+            Self::Spending => &[PaymentList::Refunds, PaymentList::Payments],
+            Self::Income => &[PaymentList::Income],
+            Self::Excluded => &[PaymentList::Refunds, PaymentList::Excluded],
         }
     }
 }
@@ -79,20 +79,20 @@ pub struct Filter {
     pub currency: Option<String>,
     /// Only the payments at these indexes in [`Books::payments`], oldest first, as a contract lists
     /// them. They take precedence over `payees`.
-    pub only: Option<Vec<usize>>,
+    pub payment_indexes: Option<Vec<usize>>,
 }
 
 impl Filter {
     /// All of a flow on these days.
     #[must_use]
-    pub const fn of(flow: Flow, days: RangeInclusive<Date>) -> Self {
+    pub const fn new(flow: Flow, days: RangeInclusive<Date>) -> Self {
         Self {
             flow,
             days,
             category: None,
             payees: None,
             currency: None,
-            only: None,
+            payment_indexes: None,
         }
     }
 
@@ -100,10 +100,10 @@ impl Filter {
     fn is_whole_months_of_all_payees(&self) -> bool {
         let last_day = *self.days.end();
         let is_whole_months = self.days.start().day() == 1 && last_day == last_day.last_of_month();
-        is_whole_months && self.payees.is_none() && self.only.is_none()
+        is_whole_months && self.payees.is_none() && self.payment_indexes.is_none()
     }
 
-    fn admits(&self, line: &Line<'_>) -> bool {
+    fn matches_line(&self, line: &Line<'_>) -> bool {
         let has_category = self
             .category
             .as_deref()
@@ -118,7 +118,7 @@ impl Filter {
 
 /// The length of the periods that get a sum each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum PeriodLength {
     Day,
     Month,
     Year,
@@ -126,10 +126,10 @@ pub enum Step {
     Whole,
 }
 
-impl Step {
+impl PeriodLength {
     /// The first and the last day of the period around a day.
     #[must_use]
-    pub fn around(self, day: Date) -> (Date, Date) {
+    pub fn period_containing(self, day: Date) -> (Date, Date) {
         match self {
             Self::Day => (day, day),
             Self::Month => (day.first_of_month(), day.last_of_month()),
@@ -141,14 +141,14 @@ impl Step {
 
 /// What gets a sum of its own, besides each period and each currency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Group {
+pub enum GroupBy {
     Nothing,
     Category,
     /// Payments without a payee have an empty name.
     Payee,
 }
 
-impl Group {
+impl GroupBy {
     fn name_for<'b>(self, line: &Line<'b>) -> &'b str {
         match self {
             Self::Nothing => "",
@@ -193,7 +193,7 @@ pub struct Totals<'b>(BTreeMap<((Date, Date), &'b str, &'b str), Total<'b>>);
 
 impl<'b> Totals<'b> {
     /// The total of this period, currency and group. A new one is zero.
-    pub fn of(
+    pub fn entry(
         &mut self,
         period: (Date, Date),
         currency: &'b str,
@@ -217,25 +217,25 @@ impl<'b> Totals<'b> {
 
 /// One of the lists of payments in the [`Books`].
 #[derive(Clone, Copy, VariantArray)]
-enum List {
+enum PaymentList {
     Payments,
     Refunds,
     Income,
-    LeftOut,
+    Excluded,
 }
 
-impl List {
-    fn of(self, books: &Books) -> &[Payment] {
+impl PaymentList {
+    fn payments(self, books: &Books) -> &[Payment] {
         match self {
             Self::Payments => &books.payments,
             Self::Refunds => &books.refunds,
             Self::Income => &books.income,
-            Self::LeftOut => &books.left_out,
+            Self::Excluded => &books.excluded,
         }
     }
 
     /// How an amount from this list counts in a flow.
-    fn line(self, flow: Flow, payment: &Payment, amount: Decimal) -> Line<'_> {
+    fn to_line(self, flow: Flow, payment: &Payment, amount: Decimal) -> Line<'_> {
         let (category, amount) = match (self, flow) {
             (Self::Refunds, Flow::Spending) => (payment.category, -amount),
             (Self::Refunds, _) => (REFUNDS, amount),
@@ -252,40 +252,40 @@ impl List {
 
 /// The sum of similar payments in one month.
 #[derive(Clone, Copy)]
-struct Sum {
+struct MonthlySum {
     /// The index of the first of them, which shows the month and what they have in common.
-    first: u32,
+    first_index: u32,
     count: u32,
     amount: Decimal,
 }
 
 /// The monthly sums of one list, oldest first.
 #[derive(Default)]
-struct Monthly {
-    by_category: Vec<Sum>,
+struct MonthlySums {
+    by_category: Vec<MonthlySum>,
     /// Each category of a payee has its own.
-    by_payee: Vec<Sum>,
+    by_payee: Vec<MonthlySum>,
     /// The indexes of each payee's payments, by its name.
-    places: HashMap<String, Vec<u32>>,
+    indexes_by_payee: HashMap<String, Vec<u32>>,
 }
 
 /// The monthly sums of all lists.
 #[derive(Default)]
-pub(super) struct Sums([Monthly; List::VARIANTS.len()]);
+pub(super) struct Sums([MonthlySums; PaymentList::VARIANTS.len()]);
 
 impl Sums {
-    pub(super) fn of(books: &Books) -> Self {
+    pub(super) fn from_books(books: &Books) -> Self {
         Self(std::array::from_fn(|index| {
-            Monthly::of(List::VARIANTS[index].of(books))
+            MonthlySums::from_payments(PaymentList::VARIANTS[index].payments(books))
         }))
     }
 }
 
-impl Monthly {
-    fn of(payments: &[Payment]) -> Self {
-        let singles = (0..payments.len()).map(|index| alone(payments, index));
-        let by_payee = summed(payments, singles, Payment::payee_name);
-        let by_category = summed(payments, by_payee.iter().copied(), |_| "");
+impl MonthlySums {
+    fn from_payments(payments: &[Payment]) -> Self {
+        let singles = (0..payments.len()).map(|index| single_payment_sum(payments, index));
+        let by_payee = merge_sums(payments, singles, Payment::payee_name);
+        let by_category = merge_sums(payments, by_payee.iter().copied(), |_| "");
 
         let places = payments
             .iter()
@@ -298,30 +298,30 @@ impl Monthly {
         Self {
             by_category,
             by_payee,
-            places,
+            indexes_by_payee: places,
         }
     }
 }
 
-fn alone(payments: &[Payment], index: usize) -> Sum {
-    Sum {
-        first: index as u32,
+fn single_payment_sum(payments: &[Payment], index: usize) -> MonthlySum {
+    MonthlySum {
+        first_index: index as u32,
         count: 1,
         amount: payments[index].amount,
     }
 }
 
 /// Joins the parts that share their month, currency, category and `group`. They come oldest first.
-fn summed(
+fn merge_sums(
     payments: &[Payment],
-    parts: impl Iterator<Item = Sum>,
+    parts: impl Iterator<Item = MonthlySum>,
     group: fn(&Payment) -> &str,
-) -> Vec<Sum> {
-    let mut sums: Vec<Sum> = Vec::new();
+) -> Vec<MonthlySum> {
+    let mut sums: Vec<MonthlySum> = Vec::new();
     let mut index_by_key = HashMap::new();
     let mut month_end = Date::MIN;
     for part in parts {
-        let payment = &payments[part.first as usize];
+        let payment = &payments[part.first_index as usize];
         if payment.day > month_end {
             month_end = payment.day.last_of_month();
             index_by_key.clear();
@@ -344,7 +344,11 @@ fn summed(
 }
 
 /// The indexes of the items on these days, in a list that is sorted by day.
-fn within<T>(items: &[T], days: &RangeInclusive<Date>, day: impl Fn(&T) -> Date) -> Range<usize> {
+fn index_range<T>(
+    items: &[T],
+    days: &RangeInclusive<Date>,
+    day: impl Fn(&T) -> Date,
+) -> Range<usize> {
     let start = items.partition_point(|item| day(item) < *days.start());
     let end = items.partition_point(|item| day(item) <= *days.end());
     start..end.max(start)
@@ -353,18 +357,19 @@ fn within<T>(items: &[T], days: &RangeInclusive<Date>, day: impl Fn(&T) -> Date)
 impl Books {
     /// The sums of what passes the filter, ordered by period, currency and group.
     #[must_use]
-    pub fn totals(&self, filter: &Filter, step: Step, group: Group) -> Vec<Total<'_>> {
+    pub fn totals(&self, filter: &Filter, step: PeriodLength, group: GroupBy) -> Vec<Total<'_>> {
         let mut totals = Totals::default();
         for &list in filter.flow.lists() {
-            let payments = list.of(self);
+            let payments = list.payments(self);
             for sum in self.partial_sums(list, filter, step, group) {
-                let line = list.line(filter.flow, &payments[sum.first as usize], sum.amount);
-                if !filter.admits(&line) {
+                let line =
+                    list.to_line(filter.flow, &payments[sum.first_index as usize], sum.amount);
+                if !filter.matches_line(&line) {
                     continue;
                 }
 
-                let period = step.around(line.payment.day);
-                let total = totals.of(period, &line.payment.currency, group.name_for(&line));
+                let period = step.period_containing(line.payment.day);
+                let total = totals.entry(period, &line.payment.currency, group.name_for(&line));
                 total.amount += line.amount;
                 if line.amount.is_sign_negative() {
                     total.refunds += u64::from(sum.count);
@@ -380,26 +385,28 @@ impl Books {
     /// sums if those are detailed enough, and single payments otherwise.
     fn partial_sums(
         &self,
-        list: List,
+        list: PaymentList,
         filter: &Filter,
-        step: Step,
-        group: Group,
-    ) -> Box<dyn Iterator<Item = Sum> + '_> {
-        let payments = list.of(self);
-        if step == Step::Day || !filter.is_whole_months_of_all_payees() {
+        step: PeriodLength,
+        group: GroupBy,
+    ) -> Box<dyn Iterator<Item = MonthlySum> + '_> {
+        let payments = list.payments(self);
+        if step == PeriodLength::Day || !filter.is_whole_months_of_all_payees() {
             return Box::new(
-                self.places(list, filter)
-                    .map(move |index| alone(payments, index)),
+                self.matching_indexes(list, filter)
+                    .map(move |index| single_payment_sum(payments, index)),
             );
         }
 
         let monthly = &self.sums.0[list as usize];
-        let sums = if group == Group::Payee {
+        let sums = if group == GroupBy::Payee {
             &monthly.by_payee
         } else {
             &monthly.by_category
         };
-        let range = within(sums, &filter.days, |sum| payments[sum.first as usize].day);
+        let range = index_range(sums, &filter.days, |sum| {
+            payments[sum.first_index as usize].day
+        });
         Box::new(sums[range].iter().copied())
     }
 
@@ -408,13 +415,13 @@ impl Books {
     pub fn lines(&self, filter: &Filter, skip: usize, limit: usize) -> Vec<Line<'_>> {
         let mut lines = Vec::new();
         for &list in filter.flow.lists() {
-            let payments = list.of(self);
+            let payments = list.payments(self);
             let line =
-                |index: usize| list.line(filter.flow, &payments[index], payments[index].amount);
+                |index: usize| list.to_line(filter.flow, &payments[index], payments[index].amount);
             let matching = self
-                .places(list, filter)
+                .matching_indexes(list, filter)
                 .map(line)
-                .filter(|line| filter.admits(line));
+                .filter(|line| filter.matches_line(line));
             lines.extend(matching.take(skip.saturating_add(limit)));
         }
 
@@ -425,24 +432,33 @@ impl Books {
     /// The lines of these records on these days, whatever their flow. A refund is given as it
     /// counts in spending.
     #[must_use]
-    pub fn lines_of(&self, records: &HashSet<&str>, days: &RangeInclusive<Date>) -> Vec<Line<'_>> {
+    pub fn lines_of_records(
+        &self,
+        records: &HashSet<&str>,
+        days: &RangeInclusive<Date>,
+    ) -> Vec<Line<'_>> {
         let mut lines = Vec::new();
-        for &list in List::VARIANTS {
-            let payments = list.of(self);
-            let in_range = payments[within(payments, days, |payment| payment.day)].iter();
+        for &list in PaymentList::VARIANTS {
+            let payments = list.payments(self);
+            let in_range = payments[index_range(payments, days, |payment| payment.day)].iter();
             let found = in_range.filter(|payment| records.contains(&*payment.record));
-            lines.extend(found.map(|payment| list.line(Flow::Spending, payment, payment.amount)));
+            lines
+                .extend(found.map(|payment| list.to_line(Flow::Spending, payment, payment.amount)));
         }
         lines.sort_by_key(|line| Reverse(line.payment.day));
         lines
     }
 
     /// The indexes of the payments with the filter's days and payees, newest first.
-    fn places(&self, list: List, filter: &Filter) -> Box<dyn Iterator<Item = usize>> {
-        let range = within(list.of(self), &filter.days, |payment| payment.day);
-        if let Some(only) = &filter.only {
+    fn matching_indexes(
+        &self,
+        list: PaymentList,
+        filter: &Filter,
+    ) -> Box<dyn Iterator<Item = usize>> {
+        let range = index_range(list.payments(self), &filter.days, |payment| payment.day);
+        if let Some(only) = &filter.payment_indexes {
             let is_listed =
-                move |index: &usize| matches!(list, List::Payments) && range.contains(index);
+                move |index: &usize| matches!(list, PaymentList::Payments) && range.contains(index);
             return Box::new(only.clone().into_iter().filter(is_listed).rev());
         }
         let Some(payees) = &filter.payees else {
@@ -451,7 +467,7 @@ impl Books {
 
         let of_payees = payees
             .iter()
-            .filter_map(|name| self.sums.0[list as usize].places.get(name));
+            .filter_map(|name| self.sums.0[list as usize].indexes_by_payee.get(name));
         let indexes = of_payees
             .flatten()
             .map(|index| *index as usize)
@@ -464,24 +480,24 @@ impl Books {
         self.sums
             .0
             .iter()
-            .flat_map(|monthly| monthly.places.keys())
+            .flat_map(|monthly| monthly.indexes_by_payee.keys())
             .map(String::as_str)
     }
 
     /// Returns the payee with exactly this name, or else in any spelling, or else all whose names
     /// contain these words.
     #[must_use]
-    pub fn payees_named(&self, name: &str) -> BTreeSet<String> {
+    pub fn find_payees(&self, name: &str) -> BTreeSet<String> {
         let all_sums = &self.sums.0;
         if all_sums
             .iter()
-            .any(|monthly| monthly.places.contains_key(name))
+            .any(|monthly| monthly.indexes_by_payee.contains_key(name))
         {
             return BTreeSet::from([name.to_owned()]);
         }
 
         // The spaces make sure that only whole words match.
-        let words = format!(" {} ", payee::key(self.corrections.name(name)));
+        let words = format!(" {} ", payee::key(self.corrections.display_name(name)));
         let keyed = self
             .payees()
             .map(|name| (format!(" {} ", payee::key(name)), name));

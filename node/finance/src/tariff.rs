@@ -20,8 +20,8 @@ use strum::IntoStaticStr;
 
 use self::year::{Band, DAY_MINUTES, YEAR_SECONDS};
 pub use self::{
-    criteria::{Verdict, judge},
-    year::{Month, Year},
+    criteria::{Verdict, evaluate_criterion},
+    year::{CoveredMonth, ReadingYear},
 };
 
 /// Prices are in millionths.
@@ -44,8 +44,8 @@ pub struct Cost {
     pub is_spread: bool,
     /// Whether a rate begins or ends in the middle of readings.
     pub has_cut_readings: bool,
-    /// What each of [`Year::months`] would have cost: its own readings, and the fee for the time
-    /// that they cover. Nothing is scaled up here, and `once` is left out.
+    /// What each of [`ReadingYear::months`] would have cost: its own readings, and the fee for the
+    /// time that they cover. Nothing is scaled up here, and `once` is left out.
     pub months_cents: Vec<i128>,
 }
 
@@ -59,7 +59,7 @@ impl Cost {
 /// Why no price can be computed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum Unpriced {
+pub enum PricingError {
     /// There is less than a day of readings.
     NoReadings,
     /// A rate uses the meter's off-peak hours, and the person has not entered them.
@@ -71,7 +71,7 @@ pub enum Unpriced {
     OutOfRange,
 }
 
-impl Unpriced {
+impl PricingError {
     /// The word on the command line and in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -84,31 +84,35 @@ impl Unpriced {
 ///
 /// # Errors
 /// If the price needs readings or hours that are missing, or cannot be evaluated.
-pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, Unpriced> {
+pub fn compute_cost(
+    price: &Price,
+    year: &ReadingYear,
+    off_peak: &[HourRange],
+) -> Result<Cost, PricingError> {
     let Some(kwh) = price.kwh else {
         let no_energy = vec![0; year.months().len()];
-        return add_up(price, year, &no_energy).ok_or(Unpriced::OutOfRange);
+        return add_fixed_amounts(price, year, &no_energy).ok_or(PricingError::OutOfRange);
     };
     if year.days() == 0 {
-        return Err(Unpriced::NoReadings);
+        return Err(PricingError::NoReadings);
     }
 
     let has_meter_hours = price.rates.iter().any(|rate| rate.hours == Hours::Meter);
     if off_peak.is_empty() && has_meter_hours {
-        return Err(Unpriced::NoOffPeak);
+        return Err(PricingError::NoOffPeak);
     }
 
-    let bands = bands(price, kwh, off_peak).ok_or(Unpriced::OutOfRange)?;
-    let zone = other_zone(price, year);
-    let buckets = year.buckets(zone).ok_or(Unpriced::UnknownZone)?;
+    let bands = price_bands(price, kwh, off_peak).ok_or(PricingError::OutOfRange)?;
+    let zone = foreign_zone(price, year);
+    let buckets = year.buckets(zone).ok_or(PricingError::UnknownZone)?;
     if zone.is_some() && has_meter_hours {
-        return Err(Unpriced::TwoClocks);
+        return Err(PricingError::TwoClocks);
     }
 
     let cost = buckets
-        .costs(&bands)
-        .and_then(|energy| add_up(price, year, &energy))
-        .ok_or(Unpriced::OutOfRange)?;
+        .monthly_costs(&bands)
+        .and_then(|energy| add_fixed_amounts(price, year, &energy))
+        .ok_or(PricingError::OutOfRange)?;
     Ok(Cost {
         has_cut_readings: buckets.has_cut_readings(&bands),
         ..cost
@@ -118,7 +122,7 @@ pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, 
 /// The zone of a price's hours, unless its clock is the user's. The meter's hours always follow the
 /// user's clock, or a seller could move them into the daytime.
 #[must_use]
-pub fn other_zone<'p>(price: &'p Price, year: &Year) -> Option<&'p str> {
+pub fn foreign_zone<'p>(price: &'p Price, year: &ReadingYear) -> Option<&'p str> {
     let has_hours = price.rates.iter().any(|rate| rate.hours != Hours::Meter);
     if has_hours && !year.is_local(&price.zone) {
         Some(&price.zone)
@@ -129,7 +133,7 @@ pub fn other_zone<'p>(price: &'p Price, year: &Year) -> Option<&'p str> {
 
 /// Cuts the week into bands with one price each. `base_price` applies where no rate does. Returns
 /// `None` on overflow.
-fn bands(price: &Price, base_price: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band>> {
+fn price_bands(price: &Price, base_price: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band>> {
     let rates: Vec<_> = price
         .rates
         .iter()
@@ -176,7 +180,7 @@ fn hour_ranges(hours: Hours, off_peak: &[HourRange]) -> Vec<HourRange> {
 }
 
 /// Adds the fixed amounts to the energy cost of each month. Returns `None` on overflow.
-fn add_up(price: &Price, year: &Year, energy_by_month: &[i128]) -> Option<Cost> {
+fn add_fixed_amounts(price: &Price, year: &ReadingYear, energy_by_month: &[i128]) -> Option<Cost> {
     let once = price.once.millionths()?;
     let monthly = price.monthly.millionths()?;
     let fixed = monthly.checked_mul(12)?.checked_add(once)?;
@@ -195,8 +199,8 @@ fn add_up(price: &Price, year: &Year, energy_by_month: &[i128]) -> Option<Cost> 
     } else {
         to_cents(fixed, energy, 1)?
     };
-    let once_cents = rounded(once, MILLIONTHS_A_CENT)?;
-    let fixed_cents = rounded(fixed, MILLIONTHS_A_CENT)?;
+    let once_cents = divide_rounded(once, MILLIONTHS_A_CENT)?;
+    let fixed_cents = divide_rounded(fixed, MILLIONTHS_A_CENT)?;
 
     let mut months_cents = Vec::new();
     for (month, energy) in year.months().iter().zip(energy_by_month) {
@@ -224,10 +228,10 @@ fn add_up(price: &Price, year: &Year, energy_by_month: &[i128]) -> Option<Cost> 
 fn to_cents(fixed: i128, energy: i128, energy_divisor: i64) -> Option<i128> {
     let unit = ENERGY_UNITS * i128::from(energy_divisor);
     let sum = fixed.checked_mul(unit)?.checked_add(energy)?;
-    rounded(sum, unit * MILLIONTHS_A_CENT)
+    divide_rounded(sum, unit * MILLIONTHS_A_CENT)
 }
 
 /// Divides, and rounds a half away from zero.
-fn rounded(number: i128, divisor: i128) -> Option<i128> {
+fn divide_rounded(number: i128, divisor: i128) -> Option<i128> {
     Some(number.checked_add(number.signum() * (divisor / 2))? / divisor)
 }

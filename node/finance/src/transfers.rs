@@ -16,28 +16,27 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::{
-    INCOME, Payment, days_between,
+    INCOME, Payment, add_days, days_between,
     label::{Label, Party, card_marks},
     movement::{Ledger, Movement, Role},
-    shifted,
 };
 
 /// Two banks may book one transfer this many days apart, over a long weekend.
-const ARRIVES_WITHIN: i64 = 5;
+const TRANSFER_MAX_DAYS: i64 = 5;
 /// The most credits of the same amount that are compared with a debit.
 const COMPARED_MAX: usize = 64;
 /// The most days in a card's billing period, and between its end and the repayment.
-const PERIOD_MAX: i64 = 35;
+const PERIOD_MAX_DAYS: i64 = 35;
 /// The fewest days in a card's billing period.
-const PERIOD_MIN: i64 = 26;
+const PERIOD_MIN_DAYS: i64 = 26;
 /// Each repayment is compared with each ledger, so only the latest repayments and the first ledgers
 /// are used.
 const REPAYMENTS_MAX: usize = 2_000;
 const LEDGERS_MAX: usize = 512;
 
 /// Marks transfers and card repayments among the person's own movements, which are sorted by day.
-pub(super) fn settle(movements: &mut [Movement], ledgers: &[Ledger]) {
-    let destinations = pair(movements, ledgers);
+pub(super) fn mark_transfers(movements: &mut [Movement], ledgers: &[Ledger]) {
+    let destinations = match_transfers(movements, ledgers);
     let repayments = movements
         .iter()
         .positions(|movement| movement.role == Role::Repayment && !movement.is_credit)
@@ -46,7 +45,7 @@ pub(super) fn settle(movements: &mut [Movement], ledgers: &[Ledger]) {
         return;
     }
 
-    let mut cards = cards(movements, ledgers);
+    let mut cards = candidate_cards(movements, ledgers);
     let mut first_days: BTreeMap<usize, Date> = BTreeMap::new();
     for movement in movements
         .iter()
@@ -77,19 +76,19 @@ fn repay_a_card(cards: &mut [Card], debit: &Movement, destination: Option<usize>
         .iter_mut()
         .filter(|card| card.may_be_repaid_by(debit))
         .partition(|card| {
-            destination == Some(card.ledger) || !card.marks.is_disjoint(&debit.label.marks)
+            destination == Some(card.ledger) || !card.marks.is_disjoint(&debit.label.card_marks)
         });
 
     for card in identified {
-        if card.take_period(day, amount, PeriodRule::AnyDays)
-            || (!card.is_part && card.take_oldest(day, amount))
+        if card.repay_period(day, amount, PeriodRule::AnyDays)
+            || (!card.is_on_current_account && card.repay_oldest(day, amount))
         {
             return true;
         }
     }
     others
         .into_iter()
-        .any(|card| card.take_period(day, amount, PeriodRule::WholePeriod))
+        .any(|card| card.repay_period(day, amount, PeriodRule::WholePeriod))
 }
 
 /// Whether a repayment on `day` pays for a month that no statement shows but the card's own.
@@ -97,16 +96,16 @@ fn predates_statements(day: Date, card_ledger: usize, first_days: &BTreeMap<usiz
     let mut others = first_days
         .iter()
         .filter(|(ledger, _)| **ledger != card_ledger);
-    others.all(|(_, first_day)| shifted(day, -30) < *first_day)
+    others.all(|(_, first_day)| add_days(day, -30) < *first_day)
 }
 
 /// Matches debits with credits in other ledgers, and gives both ends their role. Returns the
 /// credit's ledger for the index of each matched debit.
-fn pair(movements: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
+fn match_transfers(movements: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
     let mut credits_by_amount: BTreeMap<Decimal, BTreeSet<(Date, usize)>> = BTreeMap::new();
     for (index, movement) in movements.iter().enumerate() {
         let payment = &movement.payment;
-        let is_classified = movement.is_said_refund || payment.category == INCOME;
+        let is_classified = movement.is_marked_refund || payment.category == INCOME;
         if movement.is_credit && movement.company.is_none() && !is_classified {
             credits_by_amount
                 .entry(payment.amount)
@@ -155,19 +154,19 @@ fn find_arrival(
     movements: &[Movement],
     ledgers: &[Ledger],
 ) -> Option<(Date, usize)> {
-    let earliest = (shifted(debit.payment.day, -ARRIVES_WITHIN), 0);
-    let latest = (shifted(debit.payment.day, ARRIVES_WITHIN), usize::MAX);
+    let earliest = (add_days(debit.payment.day, -TRANSFER_MAX_DAYS), 0);
+    let latest = (add_days(debit.payment.day, TRANSFER_MAX_DAYS), usize::MAX);
     credits
         .range(earliest..=latest)
         .take(COMPARED_MAX)
-        .filter(|(_, credit)| is_same_money(debit, &movements[*credit], ledgers))
+        .filter(|(_, credit)| is_same_transfer(debit, &movements[*credit], ledgers))
         .min_by_key(|(day, _)| days_between(debit.payment.day, *day).abs())
         .copied()
 }
 
 /// Whether a debit and a credit of the same amount are the two ends of one transfer, rather than a
 /// purchase and a friend's transfer.
-fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> bool {
+fn is_same_transfer(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> bool {
     if debit.ledger == credit.ledger || !debit.has_currency_of(credit) {
         return false;
     }
@@ -182,8 +181,8 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
     if credit.role == Role::Repayment {
         // Many shops issue cards under their own names, and an amount with cents is seldom the same
         // by chance.
-        let is_convincing =
-            !debit.payment.amount.is_integer() || (is_plain(debit) && !is_other(&outgoing.party));
+        let is_convincing = !debit.payment.amount.is_integer()
+            || (names_no_purchase(debit) && !is_third_party(&outgoing.party));
         return is_known_transfer || (outgoing.means != Means::Card && is_convincing);
     }
 
@@ -193,12 +192,12 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
 
     let source_account = credit.other_account();
     if !source_account.is_empty() && source_account == ledgers[debit.ledger].account {
-        return is_known_transfer || (outgoing.means != Means::Card && is_plain(debit));
+        return is_known_transfer || (outgoing.means != Means::Card && names_no_purchase(debit));
     }
 
     let is_from_elsewhere = incoming.is_refund
         || (incoming.is_income && !matches!(outgoing.party, Party::Bank | Party::Owner))
-        || (is_other(&incoming.party) && incoming.party != outgoing.party);
+        || (is_third_party(&incoming.party) && incoming.party != outgoing.party);
     if is_from_elsewhere {
         return debit.role == Role::Repayment
             && !incoming.is_refund
@@ -206,7 +205,7 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
             && incoming.means != Means::Transfer;
     }
 
-    is_known_transfer || (is_plain(debit) && do_parties_match(debit, credit))
+    is_known_transfer || (names_no_purchase(debit) && do_parties_match(debit, credit))
 }
 
 /// Whether it is a transfer between the accounts of one household, which have different holders.
@@ -249,13 +248,13 @@ fn do_parties_match(debit: &Movement, credit: &Movement) -> bool {
     }
 }
 
-fn is_other(party: &Party) -> bool {
+fn is_third_party(party: &Party) -> bool {
     matches!(party, Party::Other(_))
 }
 
 /// Whether nothing in its label says what it bought. A transfer that names only a purpose may still
 /// be to oneself.
-fn is_plain(debit: &Movement) -> bool {
+fn names_no_purchase(debit: &Movement) -> bool {
     let is_purpose = debit
         .payment
         .payee
@@ -270,10 +269,10 @@ struct Card {
     currency: String,
     /// Whether these are only the card payments of a current account, as with a card that is
     /// debited once a month.
-    is_part: bool,
+    is_on_current_account: bool,
     marks: BTreeSet<String>,
     /// What was paid on each day, less refunds and what has been repaid.
-    open: BTreeMap<Date, Decimal>,
+    unpaid: BTreeMap<Date, Decimal>,
 }
 
 /// Which days may add up to a repayment.
@@ -287,7 +286,7 @@ enum PeriodRule {
 
 /// Returns what may be a card: each ledger as a whole, and its card payments alone, in each
 /// currency.
-fn cards(movements: &[Movement], ledgers: &[Ledger]) -> Vec<Card> {
+fn candidate_cards(movements: &[Movement], ledgers: &[Ledger]) -> Vec<Card> {
     let mut owed_by_card: BTreeMap<(usize, bool, &str), BTreeMap<Date, Decimal>> = BTreeMap::new();
     for movement in movements {
         if movement.company.is_some() || movement.role == Role::Repayment {
@@ -319,13 +318,13 @@ fn cards(movements: &[Movement], ledgers: &[Ledger]) -> Vec<Card> {
         cards.push(Card {
             ledger,
             currency: currency.to_owned(),
-            is_part: is_on_current_account,
+            is_on_current_account,
             marks: if is_on_current_account {
                 BTreeSet::new()
             } else {
                 ledger_marks(&ledgers[ledger])
             },
-            open: unpaid,
+            unpaid,
         });
     }
     cards
@@ -344,18 +343,18 @@ fn ledger_marks(ledger: &Ledger) -> BTreeSet<String> {
 impl Card {
     fn may_be_repaid_by(&self, debit: &Movement) -> bool {
         let currency = &*debit.payment.currency;
-        (self.ledger == debit.ledger) == self.is_part
-            && !(self.is_part && debit.label.is_issuer)
+        (self.ledger == debit.ledger) == self.is_on_current_account
+            && !(self.is_on_current_account && debit.label.is_issuer)
             && (self.currency == currency || self.currency.is_empty() || currency.is_empty())
     }
 
     /// Marks one period before `day` as repaid if its days add up to exactly `amount`, and returns
     /// whether there is one.
-    fn take_period(&mut self, day: Date, amount: Decimal, rule: PeriodRule) -> bool {
+    fn repay_period(&mut self, day: Date, amount: Decimal, rule: PeriodRule) -> bool {
         let Some(period) = self.find_period(day, amount, rule) else {
             return false;
         };
-        for (_, owed) in self.open.range_mut(period) {
+        for (_, owed) in self.unpaid.range_mut(period) {
             *owed = Decimal::ZERO;
         }
         true
@@ -367,11 +366,11 @@ impl Card {
         amount: Decimal,
         rule: PeriodRule,
     ) -> Option<RangeInclusive<Date>> {
-        let earliest = shifted(day, -2 * PERIOD_MAX);
-        for (&first, _) in self.open.range(earliest..=day) {
+        let earliest = add_days(day, -2 * PERIOD_MAX_DAYS);
+        for (&first, _) in self.unpaid.range(earliest..=day) {
             let mut sum = Decimal::ZERO;
-            for (&last, owed) in self.open.range(first..=day) {
-                if days_between(first, last) > PERIOD_MAX {
+            for (&last, owed) in self.unpaid.range(first..=day) {
+                if days_between(first, last) > PERIOD_MAX_DAYS {
                     break;
                 }
                 sum += owed;
@@ -387,27 +386,33 @@ impl Card {
 
     /// Whether a billing period fits between the payments just before and just after these days.
     fn is_whole_period(&self, first: Date, last: Date) -> bool {
-        let before = self.open.range(..first).next_back();
-        let after = self.open.range(shifted(last, 1)..).next();
+        let before = self.unpaid.range(..first).next_back();
+        let after = self.unpaid.range(add_days(last, 1)..).next();
         match (before, after) {
-            (Some((before, _)), Some((after, _))) => days_between(*before, *after) > PERIOD_MIN,
+            (Some((before, _)), Some((after, _))) => {
+                days_between(*before, *after) > PERIOD_MIN_DAYS
+            }
             _ => true,
         }
     }
 
     /// Marks the oldest unpaid payments as repaid, for a partial repayment, and returns whether
     /// they cover it. The card's rows must span the month before it.
-    fn take_oldest(&mut self, day: Date, mut amount: Decimal) -> bool {
-        let month_before = shifted(day, -30);
-        let spans_month = self.open.range(..=month_before).next().is_some()
-            && self.open.range(month_before..).next().is_some();
-        let window = shifted(day, -2 * PERIOD_MAX)..=day;
-        let total_owed: Decimal = self.open.range(window.clone()).map(|(_, owed)| owed).sum();
+    fn repay_oldest(&mut self, day: Date, mut amount: Decimal) -> bool {
+        let month_before = add_days(day, -30);
+        let spans_month = self.unpaid.range(..=month_before).next().is_some()
+            && self.unpaid.range(month_before..).next().is_some();
+        let window = add_days(day, -2 * PERIOD_MAX_DAYS)..=day;
+        let total_owed: Decimal = self
+            .unpaid
+            .range(window.clone())
+            .map(|(_, owed)| owed)
+            .sum();
         if !spans_month || total_owed < amount {
             return false;
         }
 
-        for (_, owed) in self.open.range_mut(window) {
+        for (_, owed) in self.unpaid.range_mut(window) {
             let repaid = amount.min(*owed);
             amount -= repaid;
             *owed -= repaid;

@@ -12,9 +12,10 @@
 //! ```
 //!
 //! `docs/EXPORT.md` specifies it. The member `allod` comes first, so that a reader recognises the
-//! document before its records. Both [`Document`] and `import` can then hold one record at a time.
+//! document before its records. Both [`ExportWriter`] and `import` can then hold one record at a
+//! time.
 
-mod lines;
+mod content_lines;
 mod table;
 
 use std::io::{self, Write};
@@ -22,32 +23,32 @@ use std::io::{self, Write};
 use allod_protocol::model::value::Value;
 use serde_json::{Value as Json, json};
 
-pub use self::table::no_formula;
-use crate::json::to_typed;
+pub use self::table::escape_formulas;
+use crate::json::to_typed_json;
 
 /// The member that marks an export; its value is the version.
-pub const MARK: &str = "allod";
+pub const VERSION_MEMBER: &str = "allod";
 /// The version that this node writes and reads.
 pub const VERSION: u64 = 1;
 /// The member that holds the records.
-pub const RECORDS: &str = "records";
+pub const RECORDS_MEMBER: &str = "records";
 /// The folder of an exported archive that holds the originals.
-pub const ORIGINALS: &str = "allod.originals";
+pub const ORIGINALS_FOLDER: &str = "allod.originals";
 /// The member of a field that was received as a gift. It says whether the gift is accepted.
-pub const ACCEPTED: &str = "accepted";
+pub const ACCEPTED_MEMBER: &str = "accepted";
 
 /// Whether this path, inside an archive or a folder, is that of an exported original.
 #[must_use]
 pub fn is_original(path: &str) -> bool {
-    path.rsplit('/').nth(1) == Some(ORIGINALS)
+    path.rsplit('/').nth(1) == Some(ORIGINALS_FOLDER)
 }
 
 /// The JSON of a field in an export.
 #[must_use]
 pub fn field_to_json(value: &Value, version: u64, at: &str, source: &str) -> Json {
     json!({
-        "type": value.kind_of().as_str(),
-        "value": to_typed(value),
+        "type": value.value_type().as_str(),
+        "value": to_typed_json(value),
         "version": version,
         "at": at,
         "source": source,
@@ -86,7 +87,7 @@ impl ExportFormat {
 
     /// Its file extension and media type.
     #[must_use]
-    pub fn file(self) -> (&'static str, &'static str) {
+    pub fn extension_and_media_type(self) -> (&'static str, &'static str) {
         match self {
             Self::Json => ("json", "application/json"),
             Self::Vcard => ("vcf", "text/vcard"),
@@ -98,23 +99,23 @@ impl ExportFormat {
 
 /// An export that is being written. Except as CSV, it holds one record at a time and may be larger
 /// than memory.
-pub struct Document<W> {
+pub struct ExportWriter<W> {
     out: W,
     format: ExportFormat,
-    exported: String,
+    exported_at: String,
     table: table::Table,
-    records: u64,
+    record_count: u64,
     /// The number of records from which unaccepted gifts were left out.
-    pub waiting: u64,
+    pub records_with_pending_gifts: u64,
 }
 
-impl<W: Write> Document<W> {
+impl<W: Write> ExportWriter<W> {
     /// Writes the beginning. `exported` is the time in RFC 3339.
     pub fn begin(mut out: W, format: ExportFormat, exported: &str) -> io::Result<Self> {
         match format {
             ExportFormat::Json => write!(
                 out,
-                r#"{{"{MARK}":{VERSION},"exported":{},"{RECORDS}":["#,
+                r#"{{"{VERSION_MEMBER}":{VERSION},"exported":{},"{RECORDS_MEMBER}":["#,
                 Json::from(exported)
             )?,
             ExportFormat::Ics => {
@@ -125,10 +126,10 @@ impl<W: Write> Document<W> {
         Ok(Self {
             out,
             format,
-            exported: exported.to_owned(),
+            exported_at: exported.to_owned(),
             table: table::Table::default(),
-            records: 0,
-            waiting: 0,
+            record_count: 0,
+            records_with_pending_gifts: 0,
         })
     }
 
@@ -138,12 +139,12 @@ impl<W: Write> Document<W> {
     /// Only JSON can mark a gift as not accepted. Other formats leave it out, since it would be
     /// imported again as one's own.
     pub fn add(&mut self, record: &Json) -> io::Result<bool> {
-        let is_unaccepted = |field: &Json| field[ACCEPTED] == false;
+        let is_unaccepted = |field: &Json| field[ACCEPTED_MEMBER] == false;
         if let Some(fields) = record["fields"].as_object()
             && self.format != ExportFormat::Json
             && fields.values().any(is_unaccepted)
         {
-            self.waiting += 1;
+            self.records_with_pending_gifts += 1;
             let mut accepted = fields.clone();
             accepted.retain(|_, field| !is_unaccepted(field));
             return Ok(accepted.is_empty()
@@ -152,27 +153,29 @@ impl<W: Write> Document<W> {
 
         match self.format {
             ExportFormat::Json => {
-                let comma = if self.records == 0 { "" } else { "," };
+                let comma = if self.record_count == 0 { "" } else { "," };
                 write!(
                     self.out,
                     "{comma}\n{}",
                     crate::text::plain_json(&record.to_string())
                 )?;
             }
-            ExportFormat::Vcard => self.out.write_all(lines::card(record).as_bytes())?,
+            ExportFormat::Vcard => self
+                .out
+                .write_all(content_lines::to_vcard(record).as_bytes())?,
             ExportFormat::Csv => self.table.add(record),
-            ExportFormat::Ics => match lines::event(record, &self.exported) {
+            ExportFormat::Ics => match content_lines::to_vevent(record, &self.exported_at) {
                 Some(event) => self.out.write_all(event.as_bytes())?,
                 None => return Ok(false),
             },
         }
 
-        self.records += 1;
+        self.record_count += 1;
         Ok(true)
     }
 
     /// Writes the end, and returns the writer and the number of records.
-    pub fn end(mut self) -> io::Result<(W, u64)> {
+    pub fn finish(mut self) -> io::Result<(W, u64)> {
         match self.format {
             ExportFormat::Json => self.out.write_all(b"\n]}\n")?,
             ExportFormat::Ics => self.out.write_all(b"END:VCALENDAR\r\n")?,
@@ -180,18 +183,18 @@ impl<W: Write> Document<W> {
             ExportFormat::Vcard => {}
         }
         self.out.flush()?;
-        Ok((self.out, self.records))
+        Ok((self.out, self.record_count))
     }
 }
 
 /// A field's value as text, or one text for each member of a list or map.
-fn texts(field: &Json) -> Vec<String> {
+fn field_texts(field: &Json) -> Vec<String> {
     match &field["value"] {
         Json::String(text) => vec![text.clone()],
-        Json::Array(members) => members.iter().flat_map(texts).collect(),
+        Json::Array(members) => members.iter().flat_map(field_texts).collect(),
         Json::Object(members) => members
             .iter()
-            .map(|(name, member)| format!("{name}: {}", texts(member).concat()))
+            .map(|(name, member)| format!("{name}: {}", field_texts(member).concat()))
             .collect(),
         other => vec![other.to_string()],
     }
@@ -264,7 +267,7 @@ mod tests {
         format: ExportFormat,
         records: &[(RecordPath, Vec<(FieldName, Value)>)],
     ) -> Vec<u8> {
-        let mut document = Document::begin(Vec::new(), format, "2026-11-24T06:00:00Z").unwrap();
+        let mut document = ExportWriter::begin(Vec::new(), format, "2026-11-24T06:00:00Z").unwrap();
         for (record, fields) in records {
             let fields: crate::json::Members = fields
                 .iter()
@@ -279,12 +282,12 @@ mod tests {
                 .add(&json!({ "record": record.to_string(), "fields": fields }))
                 .unwrap();
         }
-        document.end().unwrap().0
+        document.finish().unwrap().0
     }
 
     #[test]
     fn every_type_comes_back_as_it_went() {
-        let types: Vec<_> = values().iter().map(Value::kind_of).collect();
+        let types: Vec<_> = values().iter().map(Value::value_type).collect();
         assert!(
             Type::iter().all(|value_type| types.contains(&value_type)),
             "a type is missing from this test"
@@ -292,7 +295,7 @@ mod tests {
 
         let imported = import::read(
             &written(&records()),
-            import::Hints::of("export.json", None, None),
+            import::Hints::new("export.json", None, None),
         )
         .unwrap();
         assert_eq!(
@@ -308,7 +311,7 @@ mod tests {
 
     fn read(bytes: &[u8]) -> Vec<(RecordPath, Vec<(FieldName, Value)>)> {
         let records =
-            import::read(bytes, import::Hints::of("file", None, None)).map(|read| read.records);
+            import::read(bytes, import::Hints::new("file", None, None)).map(|read| read.records);
         records
             .unwrap_or_default()
             .into_iter()
@@ -337,7 +340,7 @@ mod tests {
             .flatten();
         let files: Vec<_> = files.map(|file| file.unwrap().path()).collect();
         let known = |(record, fields): &(RecordPath, Vec<(FieldName, Value)>)| {
-            let schema = allod_protocol::model::schema::Schema::of(&record.kind).unwrap();
+            let schema = allod_protocol::model::schema::Schema::for_kind(&record.kind).unwrap();
             let known = fields.iter().filter_map(|(name, value)| {
                 Some(format!("{}={value:?}", schema.field(name)?.name))
             });
@@ -345,9 +348,10 @@ mod tests {
         };
 
         for format in [ExportFormat::Vcard, ExportFormat::Ics] {
-            let files = files
-                .iter()
-                .filter(|file| file.extension().is_some_and(|end| end == format.file().0));
+            let files = files.iter().filter(|file| {
+                file.extension()
+                    .is_some_and(|end| end == format.extension_and_media_type().0)
+            });
             let records: Vec<_> = files
                 .flat_map(|file| read(&std::fs::read(file).unwrap()))
                 .collect();
@@ -406,7 +410,7 @@ mod tests {
             )
         );
         assert_eq!(
-            serde_json::from_slice::<Json>(&written(&[])).unwrap()[RECORDS],
+            serde_json::from_slice::<Json>(&written(&[])).unwrap()[RECORDS_MEMBER],
             json!([])
         );
     }

@@ -45,7 +45,7 @@ mod references;
 mod signature;
 mod text;
 mod vcard;
-mod words;
+mod vocabulary;
 mod xlsx;
 
 use allod_platform::sandbox::Stopped;
@@ -55,24 +55,24 @@ use allod_protocol::model::{
     refusal::Fact,
     value::Value,
 };
-pub use allod_protocol::step::command::{Identity, ImportItem};
+pub use allod_protocol::step::command::{ImportItem, RecordIdentity};
 use serde::{Deserialize, Serialize};
 
 pub use self::{
-    archive::{Archive, Member, ZIP_ENTRY},
+    archive::{Archive, Member, ZIP_SIGNATURE},
     budget::Budget,
     csv::{
         map::{Column, TableMap, Topic},
         memory::TableMaps,
         meter::{ReadingSum, direction_of},
-        understood::{ColumnSample, Payment, Understood},
+        preview::{ColumnSample, Payment, Understood},
     },
     formats::{EXPORTS, Format},
     reasons::{JsonFault, LooksLike, Position, Reason, Skipped},
     records::Records,
 };
 use self::{
-    budget::TOO_MUCH,
+    budget::BUDGET_EXCEEDED,
     limits::{FILE_MAX_BYTES, RECORDS_MAX, SKIPS_MAX, SKIPS_MAX_BYTES},
 };
 
@@ -90,7 +90,7 @@ pub struct Imported<R = Vec<ImportItem>> {
 }
 
 /// The result of reading a file, as the readers make it and the node keeps it.
-pub type Encoded = Imported<Records>;
+pub type EncodedImport = Imported<Records>;
 
 /// Information about a file besides its bytes.
 #[derive(Clone, Copy, Debug, Default, Serialize)]
@@ -114,7 +114,7 @@ pub struct Hints<'h> {
 impl<'h> Hints<'h> {
     /// Hints without column maps.
     #[must_use]
-    pub fn of(name: &'h str, format: Option<Format>, kind: Option<&'h Kind>) -> Self {
+    pub fn new(name: &'h str, format: Option<Format>, kind: Option<&'h Kind>) -> Self {
         Self {
             name,
             format,
@@ -128,7 +128,7 @@ impl<'h> Hints<'h> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Notes {
     /// The character encoding.
-    #[serde(deserialize_with = "text::encoding_name")]
+    #[serde(deserialize_with = "text::deserialize_encoding_name")]
     pub encoding: text::EncodingName,
     /// The cell separator of a table.
     pub separator: Option<char>,
@@ -181,13 +181,13 @@ pub enum ImportError {
 
 /// Derives a field name from free text.
 #[must_use]
-pub fn field_name(words: &str) -> String {
-    names::plain_name(words, "").unwrap_or_else(|| "note".to_owned())
+pub fn derive_field_name(words: &str) -> String {
+    names::normalise_name(words, "").unwrap_or_else(|| "note".to_owned())
 }
 
 /// Derives a record id from free text.
 #[must_use]
-pub fn record_name(words: &str) -> String {
+pub fn derive_record_id(words: &str) -> String {
     names::slug(words).unwrap_or_else(|| "new".to_owned())
 }
 
@@ -214,14 +214,14 @@ pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
     })
 }
 
-fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> {
+fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<EncodedImport, ImportError> {
     if bytes.len() > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: bytes.len() });
     }
 
     let format = match hints.format {
         Some(format) => format,
-        None => detect::format(bytes, hints.name)
+        None => detect::detect_format(bytes, hints.name)
             .map_err(|looks_like| ImportError::UnknownFormat { looks_like })?,
     };
     if let Some(column) = hints.about
@@ -234,7 +234,7 @@ fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> 
 
     let imported = format.read(bytes, &hints)?;
     if imported.records.is_empty() {
-        let looks_like = detect::empty_handed(bytes, imported.format);
+        let looks_like = detect::describe_empty_file(bytes, imported.format);
         return Err(ImportError::NothingFound {
             looks_like,
             skipped: imported.skipped,
@@ -244,7 +244,7 @@ fn read_encoded(bytes: &[u8], hints: Hints<'_>) -> Result<Encoded, ImportError> 
 }
 
 /// The value of the field with this name, as text.
-fn text_of(fields: &[(FieldName, Value)], name: &str) -> Option<String> {
+fn field_text(fields: &[(FieldName, Value)], name: &str) -> Option<String> {
     fields
         .iter()
         .find(|(field, _)| field.as_str() == name)
@@ -258,29 +258,29 @@ fn too_many_fields(count: usize) -> Reason {
     }
 }
 
-fn too_large(what: &str) -> Reason {
+fn value_too_large(what: &str) -> Reason {
     Reason::ValueTooLarge {
         what: what.to_owned(),
     }
 }
 
 /// The records and skips that are collected while a file is read.
-struct Collected {
+struct Collector {
     records: Records,
     skipped: Vec<Skipped>,
-    skipped_more: u64,
+    unlisted_skips: u64,
     /// The total size of the texts that the listed skips quote.
     skipped_bytes: usize,
     budget: Budget,
 }
 
-impl Collected {
-    fn of(file: &[u8]) -> Self {
-        let budget = Budget::of(file.len());
+impl Collector {
+    fn for_file(file: &[u8]) -> Self {
+        let budget = Budget::for_file(file.len());
         Self {
             records: Records::default(),
             skipped: Vec::new(),
-            skipped_more: 0,
+            unlisted_skips: 0,
             skipped_bytes: 0,
             budget,
         }
@@ -297,17 +297,17 @@ impl Collected {
             }
             self.skipped.push(skipped);
         } else {
-            self.skipped_more += 1;
+            self.unlisted_skips += 1;
         }
     }
 
     /// Adds a record, or skips it if it has no fields or too many.
-    fn take(&mut self, record: ImportItem, position: Position) -> Result<(), ImportError> {
+    fn add_record(&mut self, record: ImportItem, position: Position) -> Result<(), ImportError> {
         if self.records.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
         }
-        if !self.budget.takes_record(&record) {
-            return Err(TOO_MUCH);
+        if !self.budget.charge_record(&record) {
+            return Err(BUDGET_EXCEEDED);
         }
 
         match record.fields.len() {
@@ -320,20 +320,20 @@ impl Collected {
 
     /// Returns the value if it is within the limits, and records a skip otherwise.
     ///
-    /// Beyond the budget no value is kept, so drafts stop growing, and [`Self::take`] refuses the
-    /// file.
-    fn checked(&mut self, value: Value, position: &Position, name: &str) -> Option<Value> {
-        let Ok(value) = value.checked() else {
-            self.skip(position.clone(), too_large(name));
+    /// Beyond the budget no value is kept, so drafts stop growing, and [`Self::add_record`] refuses
+    /// the file.
+    fn check_value(&mut self, value: Value, position: &Position, name: &str) -> Option<Value> {
+        let Ok(value) = value.validated() else {
+            self.skip(position.clone(), value_too_large(name));
             return None;
         };
-        self.budget.takes_value(&value).then_some(value)
+        self.budget.charge_value(&value).then_some(value)
     }
 
-    fn finish(mut self, format: Format, notes: Notes) -> Encoded {
-        if self.skipped_more > 0 {
+    fn finish(mut self, format: Format, notes: Notes) -> EncodedImport {
+        if self.unlisted_skips > 0 {
             let reason = Reason::More {
-                count: self.skipped_more,
+                count: self.unlisted_skips,
             };
             self.skipped.push(Skipped {
                 place: Position::FurtherOn,

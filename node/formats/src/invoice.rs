@@ -74,8 +74,8 @@ pub struct InvoiceLine {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InvoiceError(pub &'static str, pub &'static str);
 
-const AN_AMOUNT: &str = "must be a decimal number as text, such as \"86.40\"";
-const A_DAY: &str = "must be a day such as 2026-12-31";
+const MUST_BE_AMOUNT: &str = "must be a decimal number as text, such as \"86.40\"";
+const MUST_BE_DATE: &str = "must be a day such as 2026-12-31";
 
 impl Invoice {
     /// The id of its record. An id holds no slash or space, which many numbers have.
@@ -91,7 +91,7 @@ impl Invoice {
     ///
     /// # Errors
     /// The first member that is wrong.
-    pub fn fields(&self) -> Result<Vec<(&'static str, Value)>, InvoiceError> {
+    pub fn to_fields(&self) -> Result<Vec<(&'static str, Value)>, InvoiceError> {
         let number = checked_number("number", &self.number)?;
         let issued = checked_date("issue_date", &self.issue_date)?;
         let due = self
@@ -99,7 +99,7 @@ impl Invoice {
             .as_deref()
             .map(|due| checked_date("due_date", due))
             .transpose()?;
-        let Totals { lines, vat, total } = self.sums()?;
+        let Totals { lines, vat, total } = self.totals()?;
         let paid = optional_amount("paid_amount", self.paid_amount.as_deref())?;
 
         if self.currency.len() != 3 || !self.currency.bytes().all(|byte| byte.is_ascii_uppercase())
@@ -132,9 +132,9 @@ impl Invoice {
             ("number", Some(number)),
             ("date", Some(issued)),
             ("due", due),
-            ("total", Some(with_cents(total))),
-            ("vat", vat.map(with_cents)),
-            ("payable", paid.map(|paid| with_cents(total - paid))),
+            ("total", Some(format_with_cents(total))),
+            ("vat", vat.map(format_with_cents)),
+            ("payable", paid.map(|paid| format_with_cents(total - paid))),
             ("currency", Some(self.currency.clone())),
             ("iban", account),
             ("refers_to", preceding),
@@ -154,11 +154,11 @@ impl Invoice {
     }
 
     /// Checks the lines, and computes what the invoice does not state.
-    fn sums(&self) -> Result<Totals, InvoiceError> {
+    fn totals(&self) -> Result<Totals, InvoiceError> {
         let vat = optional_amount("vat_total", self.vat_total.as_deref())?;
         let total = optional_amount("total_with_vat", self.total_with_vat.as_deref())?;
         if self.lines.is_empty() {
-            let total = total.ok_or(InvoiceError("total_with_vat", AN_AMOUNT))?;
+            let total = total.ok_or(InvoiceError("total_with_vat", MUST_BE_AMOUNT))?;
             return Ok(Totals {
                 lines: Vec::new(),
                 vat,
@@ -177,7 +177,7 @@ impl Invoice {
             let number = |text: &Option<String>| {
                 optional_amount("lines", text.as_deref()).map_err(|_| bad_line)
             };
-            let line_net = amount("lines", &line.net_amount).map_err(|_| bad_line)?;
+            let line_net = parse_amount("lines", &line.net_amount).map_err(|_| bad_line)?;
             let rate = number(&line.vat_rate)?;
             let is_valid_rate =
                 rate.is_none_or(|rate| (Decimal::ZERO..=Decimal::ONE_HUNDRED).contains(&rate));
@@ -199,7 +199,7 @@ impl Invoice {
             lines.push(Scalar::Text(format!(
                 "{count}{}: {}{rate}",
                 plain(line.name.trim()),
-                with_cents(line_net)
+                format_with_cents(line_net)
             )));
         }
 
@@ -282,7 +282,7 @@ fn checked_number(name: &'static str, text: &str) -> Result<String, InvoiceError
 }
 
 fn checked_date(name: &'static str, text: &str) -> Result<String, InvoiceError> {
-    let date = Date::parse(text).ok_or(InvoiceError(name, A_DAY))?;
+    let date = Date::parse(text).ok_or(InvoiceError(name, MUST_BE_DATE))?;
     Ok(date.to_string())
 }
 
@@ -290,22 +290,22 @@ fn optional_amount(
     name: &'static str,
     text: Option<&str>,
 ) -> Result<Option<Decimal>, InvoiceError> {
-    text.map(|text| amount(name, text)).transpose()
+    text.map(|text| parse_amount(name, text)).transpose()
 }
 
 /// Parses an amount that is small enough that no sum of such amounts overflows.
-fn amount(name: &'static str, text: &str) -> Result<Decimal, InvoiceError> {
+fn parse_amount(name: &'static str, text: &str) -> Result<Decimal, InvoiceError> {
     let amount = Decimal::from_str_exact(text)
         .ok()
         .filter(|amount| amount.abs() < 1_000_000_000_000_i64.into());
     amount
         .filter(|amount| amount.scale() <= 6)
-        .ok_or(InvoiceError(name, AN_AMOUNT))
+        .ok_or(InvoiceError(name, MUST_BE_AMOUNT))
 }
 
 /// An amount with at least two decimals. It is never rounded.
 #[must_use]
-pub fn with_cents(mut amount: Decimal) -> String {
+pub fn format_with_cents(mut amount: Decimal) -> String {
     amount.rescale(amount.scale().max(2));
     amount.to_string()
 }
@@ -330,7 +330,7 @@ mod tests {
             paid_amount: Some("20".into()),
             ..Invoice::default()
         };
-        let fields = good.fields().unwrap();
+        let fields = good.to_fields().unwrap();
 
         let of = |name| {
             fields
@@ -389,7 +389,7 @@ mod tests {
                 },
             ),
         ] {
-            assert_eq!(wrong.fields().unwrap_err().0, name);
+            assert_eq!(wrong.to_fields().unwrap_err().0, name);
         }
     }
 }

@@ -6,7 +6,7 @@
 //! through floating point.
 //!
 //! A member of a list or map may be `{"type", "value"}`, for example to mark a text as a date.
-//! [`to_typed`] always writes that form, and loses nothing.
+//! [`to_typed_json`] always writes that form, and loses nothing.
 
 use allod_protocol::model::value::{Decimal, Scalar, Type, Value, ValueError};
 use data_encoding::BASE64;
@@ -19,20 +19,20 @@ const EXACT_INTEGER_MAX: u128 = 1 << 53;
 /// The JSON of a value.
 #[must_use]
 pub fn to_json(value: &Value) -> Json {
-    with_members(value, scalar_to_json)
+    convert_with(value, scalar_to_json)
 }
 
 /// The JSON of a value, with the type of each member of a list or map.
 #[must_use]
-pub fn to_typed(value: &Value) -> Json {
-    with_members(
+pub fn to_typed_json(value: &Value) -> Json {
+    convert_with(
         value,
-        |scalar| json!({ "type": scalar.kind_of().as_str(), "value": scalar_to_json(scalar) }),
+        |scalar| json!({ "type": scalar.value_type().as_str(), "value": scalar_to_json(scalar) }),
     )
 }
 
 /// Converts a value, and uses `member` for each member of a list or map.
-fn with_members(value: &Value, member: fn(&Scalar) -> Json) -> Json {
+fn convert_with(value: &Value, member: fn(&Scalar) -> Json) -> Json {
     match value {
         Value::Scalar(scalar) => scalar_to_json(scalar),
         Value::List(items) => items.iter().map(member).collect(),
@@ -68,7 +68,7 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
     match (expected, json) {
         (Type::List, Json::Array(items)) => {
             let members = items.iter().map(member_from_json);
-            Value::List(members.collect::<Result<_, _>>()?).checked()
+            Value::List(members.collect::<Result<_, _>>()?).validated()
         }
         (Type::Map, Json::Object(pairs)) => {
             let mut pairs = pairs
@@ -76,10 +76,10 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
                 .map(|(name, member)| Ok((name.clone(), member_from_json(member)?)))
                 .collect::<Result<Vec<_>, ValueError>>()?;
             pairs.sort_by(|(left, _), (right, _)| left.cmp(right));
-            Value::Map(pairs).checked()
+            Value::Map(pairs).validated()
         }
-        (Type::List | Type::Map, _) => Err(not_a(expected, json)),
-        _ => Value::Scalar(scalar_from_json(expected, json)?).checked(),
+        (Type::List | Type::Map, _) => Err(wrong_type_error(expected, json)),
+        _ => Value::Scalar(scalar_from_json(expected, json)?).validated(),
     }
 }
 
@@ -88,7 +88,8 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
 pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
     match expected {
         Type::List | Type::Map => {
-            let json = serde_json::from_str(text).map_err(|_| not_a(expected, &text.into()))?;
+            let json =
+                serde_json::from_str(text).map_err(|_| wrong_type_error(expected, &text.into()))?;
             from_json(expected, &json)
         }
         Type::Bytes => from_json(expected, &text.trim().into()),
@@ -99,7 +100,7 @@ pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
 /// Infers the type from the JSON alone: text, boolean, integer, or a decimal if the number has a
 /// point.
 #[must_use]
-pub fn untyped_scalar(json: &Json) -> Option<Scalar> {
+pub fn infer_scalar(json: &Json) -> Option<Scalar> {
     match json {
         Json::String(text) => Some(Scalar::Text(text.clone())),
         Json::Bool(boolean) => Some(Scalar::Boolean(*boolean)),
@@ -114,7 +115,7 @@ pub fn untyped_scalar(json: &Json) -> Option<Scalar> {
 
 fn member_from_json(json: &Json) -> Result<Scalar, ValueError> {
     let Json::Object(pairs) = json else {
-        return untyped_scalar(json).ok_or(ValueError::Shape);
+        return infer_scalar(json).ok_or(ValueError::Shape);
     };
 
     match (pairs.get("type"), pairs.get("value")) {
@@ -131,19 +132,19 @@ fn scalar_from_json(expected: Type, json: &Json) -> Result<Scalar, ValueError> {
         (Type::Bytes, Json::String(text)) => BASE64
             .decode(text.as_bytes())
             .map(Scalar::Bytes)
-            .map_err(|_| not_a(expected, json)),
+            .map_err(|_| wrong_type_error(expected, json)),
         (Type::Boolean, Json::Bool(boolean)) => Ok(Scalar::Boolean(*boolean)),
         (Type::Integer | Type::Decimal, Json::Number(number)) => {
             Scalar::parse(expected, &number.to_string())
         }
         (Type::List | Type::Map, _) => Err(ValueError::Shape),
         (_, Json::String(text)) => Scalar::parse(expected, text),
-        _ => Err(not_a(expected, json)),
+        _ => Err(wrong_type_error(expected, json)),
     }
 }
 
 /// The error for a value of another type, which quotes its beginning.
-fn not_a(expected: Type, json: &Json) -> ValueError {
+fn wrong_type_error(expected: Type, json: &Json) -> ValueError {
     let text = json
         .as_str()
         .map_or_else(|| json.to_string(), str::to_owned);
@@ -279,7 +280,7 @@ mod tests {
         #[test]
         fn any_scalar_comes_back_from_its_json(scalar in scalars()) {
             let value = Value::Scalar(scalar);
-            prop_assert_eq!(from_json(value.kind_of(), &to_json(&value)), Ok(value));
+            prop_assert_eq!(from_json(value.value_type(), &to_json(&value)), Ok(value));
         }
 
         #[test]
@@ -288,7 +289,7 @@ mod tests {
             pairs in proptest::collection::btree_map("[a-zé]{1,8}", scalars(), 0..8),
         ) {
             for value in [Value::List(items), Value::Map(pairs.into_iter().collect())] {
-                prop_assert_eq!(from_json(value.kind_of(), &to_typed(&value)), Ok(value));
+                prop_assert_eq!(from_json(value.value_type(), &to_typed_json(&value)), Ok(value));
             }
         }
     }

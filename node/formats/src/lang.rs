@@ -20,7 +20,7 @@ impl Lang {
 
     /// The language of a locale such as `fr_FR.UTF-8`. Anything but French gives English.
     #[must_use]
-    pub fn of_locale(locale: &str) -> Self {
+    pub fn from_locale(locale: &str) -> Self {
         let language = locale
             .split(['_', '.', '@', '-'])
             .next()
@@ -43,8 +43,8 @@ impl Lang {
     /// The language of this process's environment, or else of the desktop.
     #[must_use]
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn of_system() -> Self {
-        Self::of_environment(|name| match std::env::var(name) {
+    pub fn from_system() -> Self {
+        Self::from_environment(|name| match std::env::var(name) {
             Ok(value) if !value.is_empty() => Some(value),
             _ if name == "LANG" => allod_platform::desktop::language(),
             _ => None,
@@ -54,10 +54,10 @@ impl Lang {
     /// The language that the environment names: the first of `LC_ALL`, `LC_MESSAGES` and `LANG`
     /// that is set and not empty.
     #[must_use]
-    pub fn of_environment(read: impl Fn(&str) -> Option<String>) -> Self {
+    pub fn from_environment(read: impl Fn(&str) -> Option<String>) -> Self {
         ["LC_ALL", "LC_MESSAGES", "LANG"]
             .into_iter()
             .find_map(|name| read(name).filter(|value| !value.is_empty()))
-            .map_or(Self::English, |locale| Self::of_locale(&locale))
+            .map_or(Self::English, |locale| Self::from_locale(&locale))
     }
 }

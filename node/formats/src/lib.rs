@@ -21,7 +21,7 @@
 //!
 //! let card = b"BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ida Moreau\r\n\
 //!     EMAIL:ida@example.org\r\nEND:VCARD\r\n";
-//! let imported = import::read(card, Hints::of("ida.vcf", None, None)).unwrap();
+//! let imported = import::read(card, Hints::new("ida.vcf", None, None)).unwrap();
 //!
 //! assert_eq!(imported.format, Format::VCard);
 //! assert_eq!(imported.records[0].record.to_string(), "contact/ida-moreau");

@@ -17,18 +17,18 @@ pub fn parse(bytes: &[u8]) -> Option<Message<'_>> {
 
 /// What a person reads in a mail: its plain version, or else the words of its HTML.
 #[must_use]
-pub fn text(mail: &Message<'_>) -> String {
-    versions(mail)
+pub fn readable_text(mail: &Message<'_>) -> String {
+    plain_and_html_text(mail)
         .into_iter()
         .find(|text| !text.trim().is_empty())
         .unwrap_or_default()
 }
 
 /// The plain version and the HTML version as text. They are equal if the mail has only one.
-pub(crate) fn versions(mail: &Message<'_>) -> [String; 2] {
+pub(crate) fn plain_and_html_text(mail: &Message<'_>) -> [String; 2] {
     let text_of_part = |id: &u32| match &mail.part(*id)?.body {
         PartType::Text(text) => Some(text.to_string()),
-        PartType::Html(text) => Some(html::text(text)),
+        PartType::Html(text) => Some(html::to_text(text)),
         _ => None,
     };
     [&mail.text_body, &mail.html_body].map(|parts| parts.iter().filter_map(text_of_part).join("\n"))
@@ -58,7 +58,7 @@ pub(crate) fn media_type(part: &MessagePart<'_>) -> String {
     target_arch = "wasm32",
     expect(dead_code, reason = "a phone reads no mail")
 )]
-pub(crate) fn content(mail: &Message<'_>, part: &MessagePart<'_>) -> Option<Vec<u8>> {
+pub(crate) fn part_bytes(mail: &Message<'_>, part: &MessagePart<'_>) -> Option<Vec<u8>> {
     if let PartType::Binary(bytes) | PartType::InlineBinary(bytes) = &part.body
         && !part.is_encoding_problem
     {

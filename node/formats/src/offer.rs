@@ -24,10 +24,10 @@ use allod_protocol::{
         time::Timestamp,
         value::{Scalar, Type, Value},
     },
-    sharing::clauses::sets::READY,
+    sharing::clauses::sets::PREDEFINED,
     wire::{
         extras::WithinLimits,
-        offer::{Criterion, KEEPS_MAX, Offer},
+        offer::{Criterion, Offer, RETENTION_MAX},
     },
 };
 use jiff::tz::TimeZone;
@@ -42,7 +42,7 @@ pub use self::{
 };
 use crate::{
     json::{from_json, scalar_to_json},
-    time_text::{self, Meaning},
+    time_text::{self, TimeBound},
 };
 
 /// The largest file. A full offer with generous spacing has a tenth of it.
@@ -77,43 +77,45 @@ pub fn read(bytes: &[u8], now: Timestamp, defaults: &Defaults) -> Result<Offer, 
 /// Parses a file's bytes as JSON, for a command that passes them to a route.
 pub fn parse(bytes: &[u8]) -> Result<Json, OfferError> {
     if bytes.len() > FILE_MAX_BYTES {
-        return Err(OfferError::of_file(Fault::TooLarge, String::new()));
+        return Err(OfferError::for_whole_file(Fault::TooLarge, String::new()));
     }
     serde_json::from_slice(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes))
-        .map_err(|error| OfferError::of_file(Fault::Json, error.line().to_string()))
+        .map_err(|error| OfferError::for_whole_file(Fault::Json, error.line().to_string()))
 }
 
 /// As [`read`], from JSON that is already parsed. A member that is `null` counts as missing.
 pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Offer, OfferError> {
-    let file = Member::root(json).object(&MEMBERS)?;
-    let name = file.required("name")?.name()?;
+    let file = Member::root(json).require_object(&MEMBERS)?;
+    let name = file.required("name")?.read_name()?;
     let price = price::read(file.required("price")?)?;
     let category = match (file.get("category"), defaults.category) {
         (None, Some(category)) => category,
         _ => file
             .required("category")?
-            .word(Category::iter().map(Category::as_str), Category::parse)?,
+            .read_keyword(Category::iter().map(Category::as_str), Category::parse)?,
     };
-    let areas = file.list("areas", |area| area.parsed(Fault::Area, Area::parse))?;
+    let areas = file.read_list("areas", |area| area.parse_text(Fault::Area, Area::parse))?;
     let until = match file.get("valid") {
         Some(valid) => read_valid_until(&valid, now)?,
         None => now.after(DEFAULT_SPAN),
     };
-    let requires = file.list("requires", |member| criterion(member, &price.currency))?;
+    let requires = file.read_list("requires", |member| read_criterion(member, &price.currency))?;
     let facts = match file.get("facts") {
         Some(facts) => read_facts(facts, category)?,
         None => Vec::new(),
     };
-    let asks = file.list("asks", |path| path.parsed(Fault::Path, askable))?;
+    let asks = file.read_list("asks", |path| {
+        path.parse_text(Fault::Path, parse_askable_path)
+    })?;
     let purpose = match file.get("purpose") {
-        Some(purpose) => purpose.word(Purpose::all(), |word| Purpose::parse(word).ok())?,
+        Some(purpose) => purpose.read_keyword(Purpose::all(), |word| Purpose::parse(word).ok())?,
         None => Purpose::parse("CustomerCare").expect("it is a term of the list"),
     };
     let retention = match file.get("keeps") {
-        Some(keeps) => keeps.parsed(Fault::Keeps, kept_for)?,
+        Some(keeps) => keeps.parse_text(Fault::Keeps, parse_retention)?,
         None => DEFAULT_SPAN,
     };
-    let terms = file.list("terms", terms_code)?;
+    let terms = file.read_list("terms", read_terms_code)?;
 
     let offer = Offer {
         name,
@@ -130,7 +132,7 @@ pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Of
         terms: terms.unwrap_or_else(|| defaults.terms.clone()),
     };
     if !offer.is_within_limits() {
-        return Err(OfferError::of_file(Fault::TooLarge, String::new()));
+        return Err(OfferError::for_whole_file(Fault::TooLarge, String::new()));
     }
     Ok(offer)
 }
@@ -138,8 +140,8 @@ pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Of
 /// The file of an offer with a single payment, as `--price AMOUNT` makes it. A caller may add
 /// members such as `asks` and `valid`, and then reads it with [`from_value`].
 #[must_use]
-pub fn plain(name: &str, price: &Amount) -> Json {
-    json!({ "name": name, "price": { "currency": price.currency, "once": price.number() } })
+pub fn single_payment_file(name: &str, price: &Amount) -> Json {
+    json!({ "name": name, "price": { "currency": price.currency, "once": price.format_number() } })
 }
 
 /// An offer as its file. `valid` is the moment of its end.
@@ -189,16 +191,16 @@ fn without_nulls(mut object: Json) -> Json {
 
 fn read_valid_until(valid: &Member<'_>, now: Timestamp) -> Result<Timestamp, OfferError> {
     let is_allowed = |until: &Timestamp| *until > now && until.since(now) <= OFFER_LIFETIME_MAX;
-    valid.parsed(Fault::Valid, |text| {
-        time_text::parse_time(text, Meaning::Until, now, &TimeZone::system()).filter(is_allowed)
+    valid.parse_text(Fault::Valid, |text| {
+        time_text::parse_time(text, TimeBound::Until, now, &TimeZone::system()).filter(is_allowed)
     })
 }
 
-fn kept_for(text: &str) -> Option<Duration> {
-    time_text::parse_duration(text).filter(|span| !span.is_zero() && *span <= KEEPS_MAX)
+fn parse_retention(text: &str) -> Option<Duration> {
+    time_text::parse_duration(text).filter(|span| !span.is_zero() && *span <= RETENTION_MAX)
 }
 
-fn askable(text: &str) -> Option<FieldPath> {
+fn parse_askable_path(text: &str) -> Option<FieldPath> {
     let path: FieldPath = text.parse().ok()?;
     let is_askable = if path.record.kind.as_str() == "answer" {
         ComputedAnswer::parse(text).is_some()
@@ -208,9 +210,9 @@ fn askable(text: &str) -> Option<FieldPath> {
     is_askable.then_some(path)
 }
 
-fn terms_code(code: Member<'_>) -> Result<String, OfferError> {
-    let codes = READY.map(|(code, _)| code);
-    code.word(codes, |typed| {
+fn read_terms_code(code: Member<'_>) -> Result<String, OfferError> {
+    let codes = PREDEFINED.map(|(code, _)| code);
+    code.read_keyword(codes, |typed| {
         codes
             .iter()
             .find(|code| code.eq_ignore_ascii_case(typed))
@@ -219,17 +221,17 @@ fn terms_code(code: Member<'_>) -> Result<String, OfferError> {
 }
 
 /// Reads a criterion, and refuses one that nobody could meet.
-fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError> {
-    let member = member.object(&["answer", "min", "max", "is"])?;
+fn read_criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError> {
+    let member = member.require_object(&["answer", "min", "max", "is"])?;
     let names = ComputedAnswer::iter().map(ComputedAnswer::as_str);
     let answer = member
         .required("answer")?
-        .word(names, ComputedAnswer::parse)?;
+        .read_keyword(names, ComputedAnswer::parse)?;
 
     // An amount is always in the currency of the price.
     let read_number = |number: Member<'_>| match number.json.as_str().and_then(Amount::parse) {
-        Some(amount) if amount.currency == currency => Ok(amount.decimal()),
-        _ => number.number(),
+        Some(amount) if amount.currency == currency => Ok(amount.to_decimal()),
+        _ => number.read_number(),
     };
     let read_exact = |value: Member<'_>| match answer {
         ComputedAnswer::Over18 => value
@@ -238,7 +240,7 @@ fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError
             .map(Scalar::Boolean)
             .ok_or_else(|| value.error(Fault::Boolean)),
         ComputedAnswer::HomeArea => value
-            .parsed(Fault::Area, Area::parse)
+            .parse_text(Fault::Area, Area::parse)
             .map(|area| Scalar::Text(area.to_string())),
         _ => read_number(value).map(Scalar::Decimal),
     };
@@ -264,9 +266,9 @@ fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError
 }
 
 fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Scalar)>, OfferError> {
-    let known = facts::of(category);
+    let known = facts::for_category(category);
     let names: Vec<_> = known.iter().map(|fact| fact.name.as_str()).collect();
-    let member = member.object(&names)?;
+    let member = member.require_object(&names)?;
 
     let mut values = Vec::new();
     for fact in known {
@@ -274,14 +276,14 @@ fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Sca
             continue;
         };
         let scalar = match (fact.of, from_json(fact.of, value.json)) {
-            (Type::Decimal, _) => Scalar::Decimal(value.number()?),
+            (Type::Decimal, _) => Scalar::Decimal(value.read_number()?),
             (Type::Integer, Ok(Value::Scalar(Scalar::Integer(whole @ 0..1_000_000_000)))) => {
                 Scalar::Integer(whole)
             }
             (Type::Integer, _) => return Err(value.error(Fault::Integer)),
             (Type::Boolean, Ok(Value::Scalar(boolean))) => boolean,
             (Type::Boolean, _) => return Err(value.error(Fault::Boolean)),
-            _ => Scalar::Text(value.line(SHORT_TEXT_MAX_BYTES)?),
+            _ => Scalar::Text(value.read_line(SHORT_TEXT_MAX_BYTES)?),
         };
         values.push((fact.name.clone(), scalar));
     }

@@ -1,15 +1,15 @@
 //! Guesses whom a payment went to and what for, from the texts that its bank wrote.
 //!
 //! For example, `PRLV SEPA SALLE OURCQ ECH/010227 REF 88` gives the company Salle Ourcq.
-//! [`Guess::of`] is the way in.
+//! [`Guess::from_texts`] is the way in.
 
 pub mod brands;
 pub mod category;
-mod cut;
 mod doubt;
 mod guess;
 mod lead;
 pub mod means;
+mod name;
 mod places;
 mod spelling;
 #[cfg(test)]
@@ -19,7 +19,7 @@ mod words;
 
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-pub use self::guess::{Guess, Texts};
+pub use self::guess::{Guess, PaymentTexts};
 
 /// The counterparty of a payment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,11 +83,11 @@ pub fn key(name: &str) -> String {
 
 /// The payee that a payment's two fields name. Cash and cheques have none.
 #[must_use]
-pub fn of(counterparty: &str, description: &str) -> Option<Payee> {
-    Guess::of(&Texts {
+pub fn from_label(counterparty: &str, description: &str) -> Option<Payee> {
+    Guess::from_texts(&PaymentTexts {
         counterparty,
         description,
-        ..Texts::default()
+        ..PaymentTexts::default()
     })
     .payee
 }

@@ -5,4 +5,4 @@ mod confined;
 
 pub use allod_qr::{Code, Margin, PICTURE_SIZE_MAX_BYTES, Paint, ReadError};
 #[cfg(not(target_arch = "wasm32"))]
-pub use confined::{PICTURE, scan};
+pub use confined::{PICTURE_JOB, scan};

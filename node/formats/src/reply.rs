@@ -24,11 +24,11 @@ use crate::{
 /// The largest mail that is read. Few providers take a larger one.
 pub const MAIL_MAX_BYTES: usize = 32 * 1024 * 1024;
 /// How many characters of its text are kept: about three pages.
-pub const TEXT_MAX: usize = 12_000;
+pub const TEXT_MAX_CHARS: usize = 12_000;
 /// How many of its files are kept.
 pub const FILES_MAX: usize = 10;
 /// The most characters in a file's name.
-const NAME_MAX: usize = 100;
+const NAME_MAX_CHARS: usize = 100;
 /// The size of the first frame, in which a character can take six bytes.
 const SUMMARY_MAX_BYTES: usize = 256 * 1024;
 const LIMITS: Limits = Limits {
@@ -39,11 +39,11 @@ const LIMITS: Limits = Limits {
 };
 
 /// The job that reads one mail.
-pub static REPLY: Job = Job::new("reply", LIMITS, send);
+pub static REPLY_JOB: Job = Job::new("reply", LIMITS, run_in_child);
 
 /// What a mail holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Contents {
+pub struct MailContents {
     /// Its text, without control characters other than line ends and tabs.
     pub text: String,
     /// Some of its text or of its files is left out.
@@ -66,23 +66,25 @@ pub struct Attachment {
 
 /// Reads a mail in the sandbox, and looks in it for the `search_terms` words, which are in lower
 /// case. This blocks.
-pub fn read(mail: &[u8], search_terms: &[String]) -> Result<Contents, Stopped> {
-    receive(REPLY.run(&search_terms, Cursor::new(mail), Some(mail.len() as u64))?)
+pub fn read(mail: &[u8], search_terms: &[String]) -> Result<MailContents, Stopped> {
+    receive(REPLY_JOB.run(&search_terms, Cursor::new(mail), Some(mail.len() as u64))?)
 }
 
 /// Reads and validates what a child sends about one mail.
-pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Contents, Stopped> {
-    let mut contents = stream.json::<Contents>(SUMMARY_MAX_BYTES)?.cleaned();
+pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<MailContents, Stopped> {
+    let mut contents = stream
+        .require_json::<MailContents>(SUMMARY_MAX_BYTES)?
+        .sanitised();
     for file in &mut contents.files {
-        file.bytes = stream.bytes(MAIL_MAX_BYTES)?;
+        file.bytes = stream.require_frame(MAIL_MAX_BYTES)?;
     }
-    stream.end()?;
+    stream.require_end()?;
     Ok(contents)
 }
 
-fn send(parent: &Parent) -> io::Result<()> {
-    let search_terms: Vec<String> = parent.order()?;
-    let contents = Contents::of(&parent.whole_file()?, &search_terms);
+fn run_in_child(parent: &Parent) -> io::Result<()> {
+    let search_terms: Vec<String> = parent.parameters()?;
+    let contents = MailContents::parse(&parent.read_whole_file()?, &search_terms);
     parent.send_json(&contents)?;
     contents
         .files
@@ -90,12 +92,12 @@ fn send(parent: &Parent) -> io::Result<()> {
         .try_for_each(|file| parent.send(&file.bytes))
 }
 
-impl Contents {
+impl MailContents {
     /// Parses a mail in this process. Only the child, tests and fuzzers do that.
     #[must_use]
-    pub fn of(bytes: &[u8], search_terms: &[String]) -> Self {
+    pub fn parse(bytes: &[u8], search_terms: &[String]) -> Self {
         let mut contents = Self::default();
-        contents.look_for(search_terms, bytes);
+        contents.record_quotes(search_terms, bytes);
         let Some(mail) = mime::parse(bytes) else {
             return Self {
                 is_cut: true,
@@ -103,11 +105,11 @@ impl Contents {
             };
         };
 
-        contents.gather(&mail);
+        contents.collect_text_and_files(&mail);
         for part in mail.parts.iter().filter(|part| !part.is_multipart()) {
-            contents.look_for(
+            contents.record_quotes(
                 search_terms,
-                &mime::content(&mail, part).unwrap_or_default(),
+                &mime::part_bytes(&mail, part).unwrap_or_default(),
             );
         }
 
@@ -118,14 +120,14 @@ impl Contents {
             .first()
             .and_then(|root| bytes.get(root.offset_body as usize..));
         let body = String::from_utf8_lossy(body.unwrap_or_default());
-        contents.delivery = delivery::reported(&mail, &body, &contents.text);
+        contents.delivery = delivery::parse_report(&mail, &body, &contents.text);
         if contents.delivery.is_some() && contents.text.trim().is_empty() {
             contents.text = body.into_owned();
         }
-        contents.cleaned()
+        contents.sanitised()
     }
 
-    fn look_for(&mut self, search_terms: &[String], bytes: &[u8]) {
+    fn record_quotes(&mut self, search_terms: &[String], bytes: &[u8]) {
         let lower = bytes.to_ascii_lowercase();
         for word in search_terms {
             if !self.quotes.contains(word)
@@ -137,8 +139,8 @@ impl Contents {
     }
 
     /// Takes the text, and the files other than logos and signatures.
-    fn gather(&mut self, mail: &Message<'_>) {
-        self.text = mime::text(mail);
+    fn collect_text_and_files(&mut self, mail: &Message<'_>) {
+        self.text = mime::readable_text(mail);
         for part in mail.attachments() {
             let media = mime::media_type(part);
             let is_attached = part
@@ -154,7 +156,7 @@ impl Contents {
                     "file"
                 });
 
-            match mime::content(mail, part) {
+            match mime::part_bytes(mail, part) {
                 _ if is_logo || media.ends_with("-signature") => {}
                 Some(bytes) if bytes.is_empty() => {}
                 // The parser gives up a part whose boundary is wrong or missing, but a person can
@@ -178,17 +180,17 @@ impl Contents {
         }
     }
 
-    fn cleaned(mut self) -> Self {
+    fn sanitised(mut self) -> Self {
         let text = plain_lines(&self.text);
         let lines = text.trim().lines().map(str::trim_end);
         let text = lines
             .dedup_by(|line, next| line.is_empty() && next.is_empty())
             .join("\n");
 
-        self.is_cut |= text.chars().count() > TEXT_MAX || self.files.len() > FILES_MAX;
+        self.is_cut |= text.chars().count() > TEXT_MAX_CHARS || self.files.len() > FILES_MAX;
         self.text = text
             .chars()
-            .take(TEXT_MAX)
+            .take(TEXT_MAX_CHARS)
             .collect::<String>()
             .trim_end()
             .to_owned();
@@ -197,7 +199,7 @@ impl Contents {
         for file in &mut self.files {
             // The end of a name says what the file is.
             let name = plain(file.name.rsplit(['/', '\\']).next().unwrap_or_default());
-            let name: String = name.chars().tail(NAME_MAX).collect();
+            let name: String = name.chars().tail(NAME_MAX_CHARS).collect();
             let name = name.trim();
             file.name = if name.is_empty() { "file" } else { name }.to_owned();
         }

@@ -14,23 +14,23 @@ use std::{
 
 pub use allod_core::backup::WriteError;
 use allod_core::{
-    backup::{About, BackupWriter},
+    backup::{BackupMetadata, BackupWriter},
     failure::{Failure, NodeRefusal},
     limits::BACKUP_PAGE_ROWS,
 };
 use allod_crypto::Vault;
-use allod_platform::{file::shown, rng};
+use allod_platform::{file::display_path, rng};
 use allod_protocol::step::store::{Batch, StoreResult, View};
 use rand_core::CryptoRng;
 
 use crate::config::Settings;
 
 /// A chunk ends with the page that takes it beyond this size. That is a few milliseconds of work.
-const PIECE_BYTES: usize = 256 << 10;
+const CHUNK_BYTES: usize = 256 << 10;
 /// The rows of a page where each page costs a round trip.
 const REMOTE_PAGE_ROWS: usize = 512;
 /// What a preserved row takes in memory besides its own bytes.
-const ROW_BYTES: usize = 96;
+const ROW_OVERHEAD_BYTES: usize = 96;
 
 /// A backup that nobody has fetched yet.
 #[derive(Debug)]
@@ -38,12 +38,12 @@ pub struct BackupFile {
     /// The file, positioned at its start.
     pub file: File,
     pub size_bytes: u64,
-    pub about: About,
+    pub metadata: BackupMetadata,
 }
 
 /// The metadata of a backup of a home with these settings.
 #[must_use]
-pub fn about(settings: &Settings) -> About {
+pub fn backup_metadata(settings: &Settings) -> BackupMetadata {
     let Settings {
         node,
         name,
@@ -53,48 +53,51 @@ pub fn about(settings: &Settings) -> About {
         announce,
         ..
     } = settings.clone();
-    About {
+    BackupMetadata {
         carry,
         listen,
         announce,
         gateway: settings.gateway.to_text(),
-        ..About::new(node, name, kind)
+        ..BackupMetadata::new(node, name, kind)
     }
 }
 
 /// The failure for a backup file that could not be created or written.
-pub fn no_file(home: &Path, error: &io::Error) -> Failure {
+pub fn backup_file_failure(home: &Path, error: &io::Error) -> Failure {
     match error.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => {
-            NodeRefusal::BackupNoRoom { home: shown(home) }.into()
+            NodeRefusal::BackupNoRoom {
+                home: display_path(home),
+            }
+            .into()
         }
         _ => Failure::io(home, error),
     }
 }
 
 /// A backup that is being written.
-pub struct Making {
+pub struct BackupInProgress {
     writer: BackupWriter<File, Box<dyn CryptoRng + Send>>,
-    about: About,
+    metadata: BackupMetadata,
     /// All rows up to this key are copied.
-    after: Option<Vec<u8>>,
+    copied_until: Option<Vec<u8>>,
     /// The later rows that were changed since the beginning, as they were then. `None` if there was
     /// no such row.
-    aside: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
-    aside_bytes: usize,
+    preserved: BTreeMap<Vec<u8>, Option<Vec<u8>>>,
+    preserved_bytes: usize,
 }
 
-impl Making {
+impl BackupInProgress {
     /// Begins a backup of this moment in an empty file.
-    pub fn begin(file: File, about: About, vault: &Vault) -> io::Result<Self> {
+    pub fn begin(file: File, about: BackupMetadata, vault: &Vault) -> io::Result<Self> {
         let random: Box<dyn CryptoRng + Send> = Box::new(rng());
         let writer = BackupWriter::begin(file, &about, vault, random)?;
         Ok(Self {
             writer,
-            about,
-            after: None,
-            aside: BTreeMap::new(),
-            aside_bytes: 0,
+            metadata: about,
+            copied_until: None,
+            preserved: BTreeMap::new(),
+            preserved_bytes: 0,
         })
     }
 
@@ -103,21 +106,23 @@ impl Making {
         let keys: Vec<Vec<u8>> = batch
             .writes()
             .map(|(key, _)| key)
-            .filter(|key| Some(*key) > self.after.as_deref() && !self.aside.contains_key(*key))
+            .filter(|key| {
+                Some(*key) > self.copied_until.as_deref() && !self.preserved.contains_key(*key)
+            })
             .map(<[u8]>::to_vec)
             .collect();
 
         view.prefetch(&keys)?;
         for key in keys {
             let value = view.get(&key)?;
-            self.aside_bytes += size_bytes(&key, value.as_deref());
-            self.aside.insert(key, value);
+            self.preserved_bytes += preserved_row_bytes(&key, value.as_deref());
+            self.preserved.insert(key, value);
         }
         Ok(())
     }
 
     /// Copies the next chunk, and returns whether that was the last.
-    pub fn copy_piece(&mut self, view: &dyn View) -> Result<bool, WriteError> {
+    pub fn copy_chunk(&mut self, view: &dyn View) -> Result<bool, WriteError> {
         let limit = if view.is_remote() {
             REMOTE_PAGE_ROWS
         } else {
@@ -125,9 +130,9 @@ impl Making {
         };
 
         let mut read_bytes = 0;
-        while read_bytes < PIECE_BYTES {
-            let page = view.scan(&[], self.after.as_deref(), limit)?;
-            self.after = page.get(limit - 1).map(|(last, _)| last.clone());
+        while read_bytes < CHUNK_BYTES {
+            let page = view.scan(&[], self.copied_until.as_deref(), limit)?;
+            self.copied_until = page.get(limit - 1).map(|(last, _)| last.clone());
             read_bytes += page
                 .iter()
                 .map(|(key, value)| key.len() + value.len())
@@ -140,11 +145,11 @@ impl Making {
             self.substitute_preserved(&mut rows);
             for (key, value) in rows {
                 if let Some(value) = value {
-                    self.writer.row(&key, &value)?;
+                    self.writer.write_row(&key, &value)?;
                 }
             }
 
-            if self.after.is_none() {
+            if self.copied_until.is_none() {
                 return Ok(true);
             }
         }
@@ -154,40 +159,43 @@ impl Making {
     /// Moves the preserved rows up to the end of this page into it. They replace what the store has
     /// now.
     fn substitute_preserved(&mut self, page: &mut BTreeMap<Vec<u8>, Option<Vec<u8>>>) {
-        while let Some(first) = self.aside.first_entry()
-            && self.after.as_ref().is_none_or(|last| first.key() <= last)
+        while let Some(first) = self.preserved.first_entry()
+            && self
+                .copied_until
+                .as_ref()
+                .is_none_or(|last| first.key() <= last)
         {
             let (key, value) = first.remove_entry();
-            self.aside_bytes -= size_bytes(&key, value.as_deref());
+            self.preserved_bytes -= preserved_row_bytes(&key, value.as_deref());
             page.insert(key, value);
         }
     }
 
     /// Ends the file after the last chunk, and rewinds it.
-    pub fn end(self) -> io::Result<BackupFile> {
-        let (mut file, size_bytes) = self.writer.end()?;
+    pub fn finish(self) -> io::Result<BackupFile> {
+        let (mut file, size_bytes) = self.writer.finish()?;
         file.rewind()?;
         Ok(BackupFile {
             file,
             size_bytes,
-            about: self.about,
+            metadata: self.metadata,
         })
     }
 
     /// The memory that the preserved rows take.
     #[must_use]
-    pub const fn aside_bytes(&self) -> usize {
-        self.aside_bytes
+    pub const fn preserved_bytes(&self) -> usize {
+        self.preserved_bytes
     }
 }
 
-fn size_bytes(key: &[u8], value: Option<&[u8]>) -> usize {
-    ROW_BYTES + key.len() + value.map_or(0, <[u8]>::len)
+fn preserved_row_bytes(key: &[u8], value: Option<&[u8]>) -> usize {
+    ROW_OVERHEAD_BYTES + key.len() + value.map_or(0, <[u8]>::len)
 }
 
 #[cfg(test)]
 mod tests {
-    use allod_core::{backup::ClosedBackup, kind::KindWord};
+    use allod_core::{backup::ClosedBackup, kind::ConfiguredKind};
     use allod_crypto::Protection;
     use allod_protocol::step::store::Store;
     use allod_store::MemoryStore;
@@ -197,7 +205,11 @@ mod tests {
     #[test]
     fn it_holds_each_row_once_and_as_it_was_at_the_beginning_whatever_is_committed_meanwhile() {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
-        let about = About::new("node".to_owned(), "alice".to_owned(), KindWord::Person);
+        let about = BackupMetadata::new(
+            "node".to_owned(),
+            "alice".to_owned(),
+            ConfiguredKind::Person,
+        );
         let key = |number: usize| (number as u32).to_be_bytes().to_vec();
         for count in [
             0,
@@ -210,12 +222,13 @@ mod tests {
             let mut store = MemoryStore::default();
             let mut batch = Batch::new();
             (0..count).for_each(|number| {
-                batch.put(key(2 * number), vec![1; PIECE_BYTES / BACKUP_PAGE_ROWS])
+                batch.put(key(2 * number), vec![1; CHUNK_BYTES / BACKUP_PAGE_ROWS])
             });
             store.commit(&batch).unwrap();
             let wanted = store.scan(&[], None, usize::MAX).unwrap();
             let mut making =
-                Making::begin(tempfile::tempfile().unwrap(), about.clone(), &vault).unwrap();
+                BackupInProgress::begin(tempfile::tempfile().unwrap(), about.clone(), &vault)
+                    .unwrap();
             let mut pieces = 0;
 
             loop {
@@ -224,7 +237,7 @@ mod tests {
                 let mut batch = Batch::new();
                 for number in 0..2 * count + 3 {
                     match (number + pieces) % 7 {
-                        0 | 1 => batch.put(key(number), vec![2; PIECE_BYTES / BACKUP_PAGE_ROWS]),
+                        0 | 1 => batch.put(key(number), vec![2; CHUNK_BYTES / BACKUP_PAGE_ROWS]),
                         2 => batch.delete(key(number)),
                         _ => {}
                     }
@@ -233,7 +246,7 @@ mod tests {
                 making.before_commit(&store, &batch).unwrap();
                 store.commit(&batch).unwrap();
                 pieces += 1;
-                if making.copy_piece(&store).unwrap() {
+                if making.copy_chunk(&store).unwrap() {
                     break;
                 }
             }
@@ -241,9 +254,9 @@ mod tests {
                 pieces > 1 || count <= BACKUP_PAGE_ROWS,
                 "{count} rows were copied in one piece"
             );
-            assert_eq!(making.aside_bytes(), 0);
+            assert_eq!(making.preserved_bytes(), 0);
 
-            let made = making.end().unwrap();
+            let made = making.finish().unwrap();
             assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
             let mut backup = ClosedBackup::read(made.file)
                 .unwrap()

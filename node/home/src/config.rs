@@ -15,20 +15,20 @@ use std::{
     path::{Path, PathBuf},
 };
 
-pub use allod_core::own_name::own_name;
+pub use allod_core::own_name::normalize_own_name;
 use allod_core::{
-    backup::LISTEN_HERE,
+    backup::DEFAULT_LISTEN_ADDRESSES,
     failure::{Failure, NodeRefusal},
-    kind::KindWord,
+    kind::ConfiguredKind,
     limits::CONFIG_MAX_BYTES,
 };
 use allod_crypto::pairing::{Host, Transport};
 use allod_platform::{
-    file::shown,
+    file::display_path,
     home::{WithPath, open_file, replace_file},
 };
 use allod_protocol::model::{
-    address::{dial_address, multiaddr},
+    address::{parse_multiaddr, to_multiaddr},
     limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, PETNAME_MAX_BYTES},
 };
 use allod_store::EngineName;
@@ -71,7 +71,7 @@ pub struct Settings {
     /// What the node calls itself to its peers.
     #[serde(deserialize_with = "read_name")]
     pub name: String,
-    pub kind: KindWord,
+    pub kind: ConfiguredKind,
     /// Multiaddrs to listen on.
     #[serde(default = "listen_default")]
     pub listen: Vec<String>,
@@ -131,12 +131,12 @@ pub struct StoreSettings {
 
 /// The part of the settings that every version has.
 #[derive(Deserialize)]
-struct AnyFormat {
+struct FormatOnly {
     format: u32,
 }
 
 /// The wildcard addresses for IPv4 and IPv6 at this port. For port 0 the system chooses one, once.
-fn listen_everywhere(port: u16) -> Vec<String> {
+fn wildcard_addresses(port: u16) -> Vec<String> {
     let mut addresses = Vec::new();
     for ip in ["/ip4/0.0.0.0", "/ip6/::"] {
         addresses.push(format!("{ip}/udp/{port}/quic-v1"));
@@ -146,12 +146,12 @@ fn listen_everywhere(port: u16) -> Vec<String> {
 }
 
 fn listen_default() -> Vec<String> {
-    listen_everywhere(0)
+    wildcard_addresses(0)
 }
 
 /// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept,
 /// so that the start reports the error.
-fn on_this_system(listen: &[String], has_ipv6: bool) -> Vec<String> {
+fn supported_addresses(listen: &[String], has_ipv6: bool) -> Vec<String> {
     let supported: Vec<String> = listen
         .iter()
         .filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"))
@@ -170,17 +170,17 @@ fn read_name<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Er
             "a name has from 1 to {PETNAME_MAX_BYTES} bytes, none of them a control character"
         ))
     };
-    own_name(&String::deserialize(deserializer)?).ok_or_else(refused)
+    normalize_own_name(&String::deserialize(deserializer)?).ok_or_else(refused)
 }
 
 /// Normalises and validates addresses to announce. They go into signed entries, and peers refuse a
 /// log with too many or too long ones.
-pub fn announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
+pub fn normalize_announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
     let mut unique = Vec::new();
     for address in addresses {
-        let normalized = dial_address(address)
+        let normalized = parse_multiaddr(address)
             .filter(|parsed| is_dialable(&parsed.host))
-            .map(|parsed| multiaddr(&parsed))
+            .map(|parsed| to_multiaddr(&parsed))
             .filter(|normalized| normalized.len() <= ADDRESS_MAX_BYTES)
             .ok_or_else(|| NodeRefusal::BadAnnounce {
                 address: address.clone(),
@@ -208,7 +208,7 @@ fn is_dialable(host: &Host) -> bool {
 }
 
 fn read_announced<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
-    announced(&Vec::deserialize(deserializer)?).map_err(|refusal| match refusal {
+    normalize_announced(&Vec::deserialize(deserializer)?).map_err(|refusal| match refusal {
         NodeRefusal::BadAnnounce { address } => D::Error::custom(format!(
             "others can't call {address:?}: write /dns/NAME/tcp/PORT or \
              /ip4/ADDRESS/udp/PORT/quic-v1"
@@ -221,10 +221,10 @@ fn read_announced<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Stri
 
 /// Returns the first TCP port among these multiaddrs, or else the first port of any kind.
 #[must_use]
-pub fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
+pub fn preferred_port<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
     addresses
         .into_iter()
-        .filter_map(|address| dial_address(address))
+        .filter_map(|address| parse_multiaddr(address))
         .min_by_key(|address| address.transport != Transport::Tcp)
         .map(|address| address.port)
 }
@@ -233,10 +233,10 @@ impl Settings {
     /// The settings of a new home. A person's node listens on loopback, and a company's on all
     /// interfaces at `port`.
     #[must_use]
-    pub fn new(node: String, name: String, kind: KindWord, port: u16) -> Self {
+    pub fn new(node: String, name: String, kind: ConfiguredKind, port: u16) -> Self {
         let listen = match kind {
-            KindWord::Person => LISTEN_HERE.map(str::to_owned).to_vec(),
-            KindWord::Vendor => listen_everywhere(port),
+            ConfiguredKind::Person => DEFAULT_LISTEN_ADDRESSES.map(str::to_owned).to_vec(),
+            ConfiguredKind::Company => wildcard_addresses(port),
         };
         Self {
             format: FORMAT,
@@ -253,7 +253,7 @@ impl Settings {
 
     /// Whether the node listens on loopback only.
     #[must_use]
-    pub fn is_for_here(&self) -> bool {
+    pub fn listens_on_loopback_only(&self) -> bool {
         let is_loopback =
             |address: &String| address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/");
         self.listen.iter().all(is_loopback)
@@ -261,18 +261,18 @@ impl Settings {
 
     /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote
     /// it.
-    pub fn let_others_reach(home: &Path, port: u16) -> Result<Vec<String>, Failure> {
+    pub fn listen_on_all_interfaces(home: &Path, port: u16) -> Result<Vec<String>, Failure> {
         /// The position of the addresses in the file.
         #[derive(Deserialize)]
         struct Spans {
             listen: Option<toml::Spanned<Vec<String>>>,
         }
 
-        let listen = listen_everywhere(port);
-        edit(home, |text, spans: Spans| match spans.listen {
-            Some(former) => text.replace_range(former.span(), &list(&listen)),
+        let listen = wildcard_addresses(port);
+        edit_settings_file(home, |text, spans: Spans| match spans.listen {
+            Some(former) => text.replace_range(former.span(), &toml_list(&listen)),
             // It goes at the top, since below a heading it would belong to that table.
-            None => text.insert_str(0, &format!("listen = {}\n", list(&listen))),
+            None => text.insert_str(0, &format!("listen = {}\n", toml_list(&listen))),
         })?;
         Ok(listen)
     }
@@ -284,29 +284,29 @@ impl Settings {
             announce: Option<toml::Spanned<Vec<String>>>,
         }
 
-        edit(home, |text, spans: Spans| match spans.announce {
-            Some(former) => text.replace_range(former.span(), &list(announce)),
+        edit_settings_file(home, |text, spans: Spans| match spans.announce {
+            Some(former) => text.replace_range(former.span(), &toml_list(announce)),
             None if announce.is_empty() => {}
-            None => text.insert_str(0, &format!("announce = {}\n", list(announce))),
+            None => text.insert_str(0, &format!("announce = {}\n", toml_list(announce))),
         })
     }
 
     /// The listen addresses, without the IPv6 wildcards if this system has no IPv6.
     #[must_use]
-    pub fn listens(&self) -> Vec<String> {
+    pub fn listen_addresses(&self) -> Vec<String> {
         // Every system with IPv6 has this address.
         let has_ipv6 = UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok();
-        on_this_system(&self.listen, has_ipv6)
+        supported_addresses(&self.listen, has_ipv6)
     }
 
     /// Refuses a home whose store was written by another engine than these settings name.
-    pub fn confirm_engine(&self, home: &Path) -> Result<(), Failure> {
+    pub fn require_matching_engine(&self, home: &Path) -> Result<(), Failure> {
         let wanted = self.store.engine;
-        let Some(found) = allod_store::kept_by_other(wanted, &home.join(STORE)) else {
+        let Some(found) = allod_store::detect_other_engine(wanted, &home.join(STORE)) else {
             return Ok(());
         };
         Err(NodeRefusal::OtherStore {
-            path: shown(&home.join(FILE)),
+            path: display_path(&home.join(FILE)),
             wanted: wanted.to_string(),
             found: found.to_string(),
         }
@@ -315,8 +315,8 @@ impl Settings {
 
     /// Whether the node forwards other nodes' hints.
     #[must_use]
-    pub fn carries(&self) -> bool {
-        self.carry.unwrap_or(self.kind == KindWord::Vendor)
+    pub fn forwards_hints(&self) -> bool {
+        self.carry.unwrap_or(self.kind == ConfiguredKind::Company)
     }
 
     /// Reads the settings of a home.
@@ -325,22 +325,22 @@ impl Settings {
     /// If there is no home, or its settings are unreadable, invalid, or of another version.
     pub fn load(home: &Path) -> Result<Self, Failure> {
         let path = home.join(FILE);
-        let text = read_small(&path).map_err(|error| load_failure(home, &path, &error))?;
-        Ok(Self::read(&text, &path)?.with_paths_from(home))
+        let text = read_settings_file(&path).map_err(|error| load_failure(home, &path, &error))?;
+        Ok(Self::parse(&text, &path)?.with_paths_from(home))
     }
 
-    fn read(text: &str, path: &Path) -> Result<Self, Failure> {
+    fn parse(text: &str, path: &Path) -> Result<Self, Failure> {
         let to_refusal = |error: toml::de::Error| {
             let line = error
                 .span()
                 .map_or(1, |span| text[..span.start].matches('\n').count() + 1);
             NodeRefusal::BadSettings {
-                path: shown(path),
+                path: display_path(path),
                 why: format!("line {line}: {}", error.message()),
             }
         };
 
-        let AnyFormat { format } = toml::from_str(text).map_err(to_refusal)?;
+        let FormatOnly { format } = toml::from_str(text).map_err(to_refusal)?;
         if format > FORMAT {
             return Err(NodeRefusal::HomeNewer {
                 version: format.into(),
@@ -359,13 +359,13 @@ impl Settings {
 
     /// The file as `init` writes it.
     fn to_text(&self) -> String {
-        let node = quoted(&self.node);
-        let name = quoted(&self.name);
-        let kind = quoted(self.kind.into_kind().as_str());
-        let listen = list(&self.listen);
+        let node = toml_string(&self.node);
+        let name = toml_string(&self.name);
+        let kind = toml_string(self.kind.into_kind().as_str());
+        let listen = toml_list(&self.listen);
         let announce = match self.announce.as_slice() {
             [] => "# announce = [\"/dns/shop.example/tcp/4001\"]".to_owned(),
-            addresses => format!("announce = {}", list(addresses)),
+            addresses => format!("announce = {}", toml_list(addresses)),
         };
         let carry = match self.carry {
             Some(carry) => format!("carry = {carry}"),
@@ -377,10 +377,10 @@ impl Settings {
                 "[store]\n\
                  # \"sled\" or \"redb\". It can't be changed once there is a store.\n\
                  engine = {}\n",
-                quoted(self.store.engine.as_str())
+                toml_string(self.store.engine.as_str())
             ),
         };
-        let gateway = if self.kind == KindWord::Vendor {
+        let gateway = if self.kind == ConfiguredKind::Company {
             GATEWAY_EXAMPLE
         } else {
             ""
@@ -411,7 +411,7 @@ impl Settings {
     /// The shard of a home that keeps its store in PostgreSQL. `None` also if its settings can't be
     /// read.
     #[must_use]
-    pub fn shard_of(dir: &Path) -> Option<u8> {
+    pub fn load_shard_number(dir: &Path) -> Option<u8> {
         Some(Self::load(dir).ok()?.store.postgres?.shard)
     }
 
@@ -425,12 +425,14 @@ impl Settings {
 fn load_failure(home: &Path, path: &Path, error: &io::Error) -> Failure {
     let refusal = match error.kind() {
         // "No home" would tell the owner to make a new one, although all the data is still here.
-        io::ErrorKind::NotFound if home.join(VAULT).exists() => {
-            NodeRefusal::SettingsGone { path: shown(path) }
-        }
-        io::ErrorKind::NotFound => NodeRefusal::NoHome { home: shown(home) },
+        io::ErrorKind::NotFound if home.join(VAULT).exists() => NodeRefusal::SettingsMissing {
+            path: display_path(path),
+        },
+        io::ErrorKind::NotFound => NodeRefusal::NoHome {
+            home: display_path(home),
+        },
         io::ErrorKind::InvalidData => NodeRefusal::BadSettings {
-            path: shown(path),
+            path: display_path(path),
             why: error.to_string(),
         },
         _ => return Failure::io(path, error),
@@ -438,16 +440,19 @@ fn load_failure(home: &Path, path: &Path, error: &io::Error) -> Failure {
     refusal.into()
 }
 
-fn quoted(text: &str) -> String {
+fn toml_string(text: &str) -> String {
     toml::Value::from(text).to_string()
 }
 
-fn list(texts: &[String]) -> String {
-    format!("[{}]", texts.iter().map(|text| quoted(text)).join(", "))
+fn toml_list(texts: &[String]) -> String {
+    format!(
+        "[{}]",
+        texts.iter().map(|text| toml_string(text)).join(", ")
+    )
 }
 
 /// Reads a file of at most [`CONFIG_MAX_BYTES`].
-fn read_small(path: &Path) -> io::Result<String> {
+fn read_settings_file(path: &Path) -> io::Result<String> {
     let mut file = open_file(path)?;
     let bytes = file.metadata()?.len();
     if bytes > CONFIG_MAX_BYTES {
@@ -464,12 +469,12 @@ fn read_small(path: &Path) -> io::Result<String> {
 
 /// Changes the text of the settings in place, so that comments stay. `Spans` is parsed from the
 /// file, and tells `change` where the values are.
-fn edit<Spans: DeserializeOwned>(
+fn edit_settings_file<Spans: DeserializeOwned>(
     home: &Path,
     change: impl FnOnce(&mut String, Spans),
 ) -> Result<(), Failure> {
     let path = home.join(FILE);
-    let mut text = read_small(&path).with_path(&path)?;
+    let mut text = read_settings_file(&path).with_path(&path)?;
     let spans = toml::from_str(&text).map_err(|error| Failure::io(&path, &error.message()))?;
     change(&mut text, spans);
     Ok(replace_file(&path, text.as_bytes()).with_path(&path)?)
@@ -487,13 +492,13 @@ mod tests {
         Settings::new(
             "0123abcd".to_owned(),
             name.to_owned(),
-            KindWord::Vendor,
+            ConfiguredKind::Company,
             12_345,
         )
     }
 
     fn read(text: &str) -> Result<Settings, Failure> {
-        Settings::read(text, Path::new("config.toml"))
+        Settings::parse(text, Path::new("config.toml"))
     }
 
     #[test]
@@ -606,7 +611,7 @@ mod tests {
     fn settings_left_out_have_defaults() {
         let read = read("format = 2\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
         assert_eq!(
-            (read.listen.len(), read.store.engine, read.carries()),
+            (read.listen.len(), read.store.engine, read.forwards_hints()),
             (4, EngineName::Sled, false)
         );
     }
@@ -621,7 +626,12 @@ mod tests {
             assert_eq!(there.count(), 2, "{listen:?}");
         }
 
-        let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 12_345);
+        let person = Settings::new(
+            "n".to_owned(),
+            "alice".to_owned(),
+            ConfiguredKind::Person,
+            12_345,
+        );
         assert!(
             person
                 .listen
@@ -636,8 +646,13 @@ mod tests {
     fn whoever_lets_others_reach_the_node_keeps_what_else_stands_in_the_file() {
         let home = tempfile::tempdir().unwrap();
         let path = home.path().join(FILE);
-        let person =
-            Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 0).to_text();
+        let person = Settings::new(
+            "n".to_owned(),
+            "alice".to_owned(),
+            ConfiguredKind::Person,
+            0,
+        )
+        .to_text();
         for (before, also) in [
             (person + "# mine\n", "# mine\n"),
             (
@@ -646,7 +661,7 @@ mod tests {
             ),
         ] {
             fs::write(&path, &before).unwrap();
-            let listen = Settings::let_others_reach(home.path(), 12_345).unwrap();
+            let listen = Settings::listen_on_all_interfaces(home.path(), 12_345).unwrap();
             assert_eq!(Settings::load(home.path()).unwrap().listen, listen);
             assert!(
                 listen.contains(&"/ip4/0.0.0.0/tcp/12345".to_owned()),
@@ -659,12 +674,12 @@ mod tests {
     #[test]
     fn a_system_without_ipv6_is_no_reason_not_to_start_unless_nothing_else_is_asked_for() {
         let both = settings("shop").listen;
-        assert_eq!(on_this_system(&both, true), both);
-        assert_eq!(on_this_system(&both, false), &both[..2]);
+        assert_eq!(supported_addresses(&both, true), both);
+        assert_eq!(supported_addresses(&both, false), &both[..2]);
         let alone = ["/ip6/::/tcp/4001".to_owned()];
-        assert_eq!(on_this_system(&alone, false), alone);
+        assert_eq!(supported_addresses(&alone, false), alone);
         assert!(
-            on_this_system(&[], false).is_empty(),
+            supported_addresses(&[], false).is_empty(),
             "a node that only dials"
         );
     }
@@ -672,8 +687,8 @@ mod tests {
     #[test]
     fn a_vendor_carries_unless_it_is_told_not_to_and_a_person_if_told_to() {
         for (kind, expected) in [
-            (KindWord::Vendor, [true, true, false]),
-            (KindWord::Person, [false, true, false]),
+            (ConfiguredKind::Company, [true, true, false]),
+            (ConfiguredKind::Person, [false, true, false]),
         ] {
             let carries = |carry| {
                 Settings {
@@ -681,7 +696,7 @@ mod tests {
                     carry,
                     ..settings("shop")
                 }
-                .carries()
+                .forwards_hints()
             };
             assert_eq!(
                 [None, Some(true), Some(false)].map(carries),

@@ -4,11 +4,11 @@
 //! modules below are the commands that change what such a store holds while no node serves it. All
 //! calls block.
 
-pub mod joining;
-pub mod moving;
+pub mod join;
+pub mod migrate;
 pub mod new_secret;
-pub mod restoring;
-mod seizing;
+mod offline_shard;
+pub mod rewind;
 
 use std::{
     path::{Path, PathBuf},
@@ -17,9 +17,9 @@ use std::{
 
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_crypto::Vault;
-use allod_platform::{file::shown, home::WithPath};
+use allod_platform::{file::display_path, home::WithPath};
 use allod_protocol::sharing::mirror::DatabaseUrl;
-use allod_store::postgres::{Database, DatabaseError, SECRET_MIN_BYTES, Secret, Target};
+use allod_store::postgres::{Database, DatabaseError, DatabaseTarget, SECRET_MIN_BYTES, Secret};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
@@ -40,12 +40,12 @@ struct ShardSettings {
 }
 
 impl ShardSettings {
-    fn read(database: &Database, shard: u8) -> Result<Self, DatabaseError> {
-        serde_json::from_slice(&database.settings(shard)?)
+    fn load(database: &Database, shard: u8) -> Result<Self, DatabaseError> {
+        serde_json::from_slice(&database.load_settings(shard)?)
             .map_err(|_| DatabaseError::Damaged("settings"))
     }
 
-    fn bytes_of(settings: &Settings) -> Vec<u8> {
+    fn encode(settings: &Settings) -> Vec<u8> {
         let shared = Self {
             node: settings.node.clone(),
             name: settings.name.clone(),
@@ -57,8 +57,8 @@ impl ShardSettings {
 
 /// Checks that this is the shard which the home with this `node` id was made for. Another company
 /// may use the same secret, and a number is given out again if the database has lost it.
-pub fn confirm_own(database: &Database, shard: u8, node: &str) -> Result<(), Failure> {
-    match ShardSettings::read(database, shard) {
+pub fn require_own_shard(database: &Database, shard: u8, node: &str) -> Result<(), Failure> {
+    match ShardSettings::load(database, shard) {
         Ok(found) if found.node == node => Ok(()),
         Ok(found) => Err(NodeRefusal::ShardOfAnother {
             shard: shard.into(),
@@ -77,17 +77,17 @@ pub fn confirm_own(database: &Database, shard: u8, node: &str) -> Result<(), Fai
 pub(super) fn open_vault(bytes: &[u8]) -> Result<Vault, DatabaseError> {
     Vault::read(bytes)
         .ok()
-        .and_then(|vault| vault.unlock_open().ok())
+        .and_then(|vault| vault.unlock_unprotected().ok())
         .ok_or(DatabaseError::Damaged("vault"))
 }
 
 /// The settings for two files that the owner named, and that every later start must find again.
-pub fn lasting(
+pub fn settings_for_files(
     home: &Path,
     url_file: &Path,
     secret_file: &Path,
 ) -> Result<PostgresSettings, Failure> {
-    read(url_file, secret_file)?;
+    read_credentials(url_file, secret_file)?;
 
     Ok(PostgresSettings {
         url_file: permanent_path(home, url_file)?,
@@ -100,10 +100,13 @@ pub fn lasting(
 fn permanent_path(home: &Path, path: &Path) -> Result<PathBuf, Failure> {
     // Links are not resolved, since a system may renew a secret by changing one.
     let absolute = std::path::absolute(path).with_path(path)?;
-    let is_temporary = allod_platform::file::is_of_this_process(&absolute)
+    let is_temporary = allod_platform::file::is_process_local(&absolute)
         || absolute.starts_with(home.join(super::init::STORE));
     if !absolute.is_file() || absolute.to_str().is_none() || is_temporary {
-        return Err(NodeRefusal::DatabaseFilePassing { path: shown(path) }.into());
+        return Err(NodeRefusal::DatabaseFileTemporary {
+            path: display_path(path),
+        }
+        .into());
     }
     Ok(absolute)
 }
@@ -115,14 +118,17 @@ fn permanent_path(home: &Path, path: &Path) -> Result<PathBuf, Failure> {
 /// If a file is unusable, or the version or the secret is wrong. A database that cannot be reached
 /// gives the code `Unreachable`.
 pub fn open(settings: &PostgresSettings) -> Result<Arc<Database>, Failure> {
-    let (target, secret) = read(&settings.url_file, &settings.secret_file)?;
+    let (target, secret) = read_credentials(&settings.url_file, &settings.secret_file)?;
     Ok(Database::open(target, secret)?)
 }
 
 /// Reads both files, without connecting.
-pub fn read(url_file: &Path, secret_file: &Path) -> Result<(Target, Secret), Failure> {
+pub fn read_credentials(
+    url_file: &Path,
+    secret_file: &Path,
+) -> Result<(DatabaseTarget, Secret), Failure> {
     let url = DatabaseUrl(String::from_utf8_lossy(&read_file(url_file)?).into_owned());
-    let target = Target::parse(&url)?;
+    let target = DatabaseTarget::parse(&url)?;
 
     let content = read_file(secret_file)?;
     let refused = |fault: &str| NodeRefusal::DatabaseBadSecret {
@@ -134,13 +140,13 @@ pub fn read(url_file: &Path, secret_file: &Path) -> Result<(Target, Secret), Fai
         return Err(refused("long").into());
     }
 
-    let secret = Secret::of(&content).ok_or_else(|| refused("short"))?;
+    let secret = Secret::from_file_content(&content).ok_or_else(|| refused("short"))?;
     Ok((target, secret))
 }
 
 /// Those of the two files that other users of this machine can read.
 #[must_use]
-pub fn open_to_others(url_file: &Path, secret_file: &Path) -> Vec<PathBuf> {
+pub fn files_readable_by_others(url_file: &Path, secret_file: &Path) -> Vec<PathBuf> {
     let is_open = |path: &&Path| allod_platform::file::others_can_read(path);
     [url_file, secret_file]
         .into_iter()
@@ -152,7 +158,7 @@ pub fn open_to_others(url_file: &Path, secret_file: &Path) -> Vec<PathBuf> {
 /// Reads at most one byte more than a file may have.
 fn read_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, NodeRefusal> {
     read_secret(path, FILE_MAX_BYTES + 1).map_err(|error| {
-        let path = shown(path);
+        let path = display_path(path);
         // A URL that was given in place of a path may hold a password, so it is not shown.
         let url_signs = ["postgres:/", "postgresql:/", "password="];
         if url_signs.iter().any(|sign| path.contains(sign)) {

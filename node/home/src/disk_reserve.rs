@@ -13,7 +13,7 @@ use std::{
 };
 
 use allod_core::{
-    disk_space::Space,
+    disk_space::DiskSpace,
     limits::{RELEASED_FACTOR, RELEASED_MIN_BYTES, RESERVE_MAX_BYTES},
 };
 use allod_platform::{disk, file, home::Pinned};
@@ -25,73 +25,73 @@ const BLOCK_BYTES: u64 = 4_096;
 
 /// The reserve of a home. Only the process that has locked the home may change it.
 #[derive(Clone, Debug)]
-pub struct Reserve {
+pub struct DiskReserve {
     home: PathBuf,
     /// The home directory as it was at the start, if it could be opened.
-    place: Option<Arc<Pinned>>,
-    is_kept: bool,
+    directory: Option<Arc<Pinned>>,
+    is_enabled: bool,
 }
 
 /// A guard for released space. Dropping it reserves what is left again.
 #[must_use]
-pub struct Released(Option<Reserve>);
+pub struct ReleasedSpace(Option<DiskReserve>);
 
-impl Reserve {
+impl DiskReserve {
     /// The reserve of this home, whether or not its file exists.
     #[must_use]
-    pub fn of(home: &Path) -> Self {
+    pub fn for_home(home: &Path) -> Self {
         Self {
             home: home.to_owned(),
-            place: Pinned::of(home).ok().map(Arc::new),
-            is_kept: true,
+            directory: Pinned::open(home).ok().map(Arc::new),
+            is_enabled: true,
         }
     }
 
     /// No reserve, for a home whose rows are not on its disk.
     #[must_use]
-    pub fn none() -> Self {
+    pub fn disabled() -> Self {
         Self {
             home: PathBuf::new(),
-            place: None,
-            is_kept: false,
+            directory: None,
+            is_enabled: false,
         }
     }
 
     /// Releases enough space for a write of this size, if the disk lacks it.
-    pub fn release(&self, size_bytes: u64) -> Released {
-        if !self.is_kept {
-            return Released(None);
+    pub fn release(&self, size_bytes: u64) -> ReleasedSpace {
+        if !self.is_enabled {
+            return ReleasedSpace(None);
         }
 
         let needed_bytes = RELEASED_MIN_BYTES + RELEASED_FACTOR * size_bytes;
-        let missing_bytes = Space::under(&self.home)
+        let missing_bytes = DiskSpace::measure(&self.home)
             .map_or(0, |space| needed_bytes.saturating_sub(space.free_bytes));
         if missing_bytes == 0 {
-            return Released(None);
+            return ReleasedSpace(None);
         }
 
         let remaining_bytes =
-            self.held_bytes().saturating_sub(missing_bytes) / BLOCK_BYTES * BLOCK_BYTES;
+            self.reserved_bytes().saturating_sub(missing_bytes) / BLOCK_BYTES * BLOCK_BYTES;
         // Some file systems hand out freed blocks only after a sync.
         let _ = self
             .open()
             .and_then(|file| file.set_len(remaining_bytes).and_then(|()| file.sync_all()));
-        Released(Some(self.clone()))
+        ReleasedSpace(Some(self.clone()))
     }
 
     /// Creates or completes the file, if the disk has any free space.
     pub fn refill(&self) {
-        if self.is_kept
-            && self.held_bytes() < RESERVE_MAX_BYTES
-            && Space::under(&self.home).is_some_and(|space| space.free_bytes > 0)
+        if self.is_enabled
+            && self.reserved_bytes() < RESERVE_MAX_BYTES
+            && DiskSpace::measure(&self.home).is_some_and(|space| space.free_bytes > 0)
         {
-            self.take_what_is_free();
+            self.allocate_free_space();
         }
     }
 
     /// The file's size, or 0 if it is missing or sparse, as a copy of it may be.
     #[must_use]
-    pub fn held_bytes(&self) -> u64 {
+    pub fn reserved_bytes(&self) -> u64 {
         let metadata = fs::symlink_metadata(self.home.join(FILE)).ok();
         metadata
             .filter(|metadata| metadata.is_file() && disk::is_allocated(metadata))
@@ -100,9 +100,9 @@ impl Reserve {
 
     /// Allocates as much as possible. It ignores the reported free space, which leaves out what
     /// root may still use.
-    fn take_what_is_free(&self) {
-        let mut reserved = self.held_bytes();
-        let target = Space::under(&self.home).map_or(0, Space::reserve_bytes);
+    fn allocate_free_space(&self) {
+        let mut reserved = self.reserved_bytes();
+        let target = DiskSpace::measure(&self.home).map_or(0, DiskSpace::reserve_file_bytes);
         if reserved >= target {
             return;
         }
@@ -124,20 +124,20 @@ impl Reserve {
     fn open(&self) -> io::Result<File> {
         // Never touch another home that has replaced ours, or the target of a symbolic link.
         if self
-            .place
+            .directory
             .as_ref()
-            .is_some_and(|directory| !directory.is_kept())
+            .is_some_and(|directory| !directory.is_in_place())
         {
             return Err(ErrorKind::NotFound.into());
         }
-        file::open_unfollowed(&self.home.join(FILE))
+        file::open_without_following(&self.home.join(FILE))
     }
 }
 
-impl Drop for Released {
+impl Drop for ReleasedSpace {
     fn drop(&mut self) {
         if let Some(reserve) = &self.0 {
-            reserve.take_what_is_free();
+            reserve.allocate_free_space();
         }
     }
 }
@@ -151,10 +151,10 @@ mod tests {
     #[test]
     fn a_reserve_that_is_missing_or_a_hole_is_allocated() {
         let home = tempfile::tempdir().unwrap();
-        let reserve = Reserve::of(home.path());
+        let reserve = DiskReserve::for_home(home.path());
         let path = home.path().join(FILE);
         for _ in 0..2 {
-            assert_eq!(reserve.held_bytes(), 0);
+            assert_eq!(reserve.reserved_bytes(), 0);
             reserve.refill();
             assert!(fs::metadata(&path).unwrap().blocks() * 512 >= RESERVE_MAX_BYTES);
             File::create(&path)
@@ -167,13 +167,13 @@ mod tests {
     #[test]
     fn space_is_released_only_where_it_lacks_and_only_for_a_moment() {
         let home = tempfile::tempdir().unwrap();
-        let reserve = Reserve::of(home.path());
+        let reserve = DiskReserve::for_home(home.path());
         reserve.refill();
         for (size_bytes, left) in [(1, RESERVE_MAX_BYTES), (1 << 60, 0)] {
             let released = reserve.release(size_bytes);
-            assert_eq!(reserve.held_bytes(), left);
+            assert_eq!(reserve.reserved_bytes(), left);
             drop(released);
-            assert_eq!(reserve.held_bytes(), RESERVE_MAX_BYTES);
+            assert_eq!(reserve.reserved_bytes(), RESERVE_MAX_BYTES);
         }
     }
 
@@ -185,7 +185,7 @@ mod tests {
         fs::create_dir(&home).unwrap();
         fs::write(&other, "precious").unwrap();
         std::os::unix::fs::symlink(&other, home.join(FILE)).unwrap();
-        let reserve = Reserve::of(&home);
+        let reserve = DiskReserve::for_home(&home);
         drop(reserve.release(1 << 60));
         assert_eq!(fs::read(&other).unwrap(), b"precious");
 

@@ -7,56 +7,61 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use allod_core::{disk_space::Space, doctor::Check, limits::RELEASED_MIN_BYTES};
+use allod_core::{disk_space::DiskSpace, doctor::Check, limits::RELEASED_MIN_BYTES};
 use allod_platform::{
     defences::{self, Gap},
     file,
-    file::shown,
-    home::{HomeError, confirm_private},
+    file::display_path,
+    home::{HomeError, require_private},
 };
 use allod_protocol::model::refusal::Code;
 
 use crate::{
     config::{self, Settings},
-    disk_reserve::Reserve,
+    disk_reserve::DiskReserve,
     vault_file,
 };
 
 /// A clock that is this far behind the home's files was set back or has stopped.
 const CLOCK_BACK_MAX: Duration = Duration::from_secs(120);
 /// 2026-11-01, a date before this program's release. An earlier clock is wrong.
-const BORN: Duration = Duration::from_secs(1_793_491_200);
+const EARLIEST_PLAUSIBLE_TIME: Duration = Duration::from_secs(1_793_491_200);
 
 /// Runs the checks that need no running node. It blocks.
 #[must_use]
 pub fn examine_offline(dir: &Path) -> Vec<Check> {
-    let mut checks = vec![home(dir)];
+    let mut checks = vec![check_home(dir)];
     let not_running = match Settings::load(dir) {
         Ok(settings) if settings.store.postgres.is_some() => {
             checks.extend(shard::examine(dir, &settings));
             "doctor-shard-stopped"
         }
         _ => {
-            checks.push(vault(&vault_file::VaultFile::of(dir)));
-            checks.push(disk(Space::under(dir), Reserve::of(dir).held_bytes()));
+            checks.push(check_vault(&vault_file::VaultFile::for_home(dir)));
+            checks.push(check_disk(
+                DiskSpace::measure(dir),
+                DiskReserve::for_home(dir).reserved_bytes(),
+            ));
             "doctor-not-running"
         }
     };
 
-    checks.push(clock(dir));
-    checks.push(Check::bad("node", not_running));
+    checks.push(check_clock(dir));
+    checks.push(Check::problem("node", not_running));
     checks
 }
 
 /// Checks that the home and its files are private, and that it can be written.
-pub fn home(home: &Path) -> Check {
+pub fn check_home(home: &Path) -> Check {
     const NAME: &str = "home";
-    match confirm_private(home) {
+    match require_private(home) {
         Ok(()) => {}
         Err(HomeError::OpenToOthers { path, access }) => {
             return open_to_others(NAME, &path, access);
         }
-        Err(other) => return Check::bad(NAME, "doctor-home-odd").text("detail", other.to_string()),
+        Err(other) => {
+            return Check::problem(NAME, "doctor-home-odd").with_text("detail", other.to_string());
+        }
     }
 
     for name in [vault_file::FILE, config::FILE, allod_core::limits::SOCKET] {
@@ -65,84 +70,89 @@ pub fn home(home: &Path) -> Check {
             return open_to_others(NAME, &path, access);
         }
     }
-    closed(home).unwrap_or_else(|| Check::ok(NAME, "doctor-home-ok"))
+    check_writable(home).unwrap_or_else(|| Check::passed(NAME, "doctor-home-ok"))
 }
 
 /// Reports a home in which no file can be created, as on a disk that is read-only or has no inode
 /// left.
-fn closed(home: &Path) -> Option<Check> {
+fn check_writable(home: &Path) -> Option<Check> {
     let error = tempfile::tempfile_in(home).err()?;
-    Some(Check::bad("home", "doctor-home-closed").text("detail", error.to_string()))
+    Some(Check::problem("home", "doctor-home-closed").with_text("detail", error.to_string()))
 }
 
 fn open_to_others(name: &'static str, path: &Path, access: String) -> Check {
-    Check::bad(name, "doctor-home-open")
-        .text("path", shown(path))
-        .text("mode", access)
+    Check::problem(name, "doctor-home-open")
+        .with_text("path", display_path(path))
+        .with_text("mode", access)
 }
 
 /// Checks that the vault file can be read.
-pub fn vault(file: &vault_file::VaultFile) -> Check {
+pub fn check_vault(file: &vault_file::VaultFile) -> Check {
     const NAME: &str = "vault";
     match file.read() {
         Ok(vault) if vault.protection() == allod_crypto::ProtectionKind::None => {
             // The owner chose this, so it is reported but passes.
-            Check::ok(NAME, "doctor-vault-unprotected")
+            Check::passed(NAME, "doctor-vault-unprotected")
         }
-        Ok(_) => Check::ok(NAME, "doctor-vault-ok"),
+        Ok(_) => Check::passed(NAME, "doctor-vault-ok"),
         Err(failure) if failure.code == Code::Damaged => {
-            Check::bad(NAME, "doctor-vault-bad").text("detail", failure.id)
+            Check::problem(NAME, "doctor-vault-bad").with_text("detail", failure.id)
         }
         // The vault is newer or unreadable but not damaged, so restoring a backup would be bad
         // advice.
-        Err(failure) => Check::bad(NAME, "doctor-vault-unread").text("detail", failure.id),
+        Err(failure) => Check::problem(NAME, "doctor-vault-unread").with_text("detail", failure.id),
     }
 }
 
 /// Checks the free space, and the reserve file of this size.
-pub fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
+pub fn check_disk(space: Option<DiskSpace>, reserve_bytes: u64) -> Check {
     const NAME: &str = "disk";
     const MIB: u64 = 1 << 20;
     let Some(space) = space else {
-        return Check::ok(NAME, "doctor-disk-unknown");
+        return Check::passed(NAME, "doctor-disk-unknown");
     };
 
     let free_mib = space.free_bytes / MIB;
-    let has_reserve = reserve_bytes >= RELEASED_MIN_BYTES.min(space.reserve_bytes() / 2);
+    let has_reserve = reserve_bytes >= RELEASED_MIN_BYTES.min(space.reserve_file_bytes() / 2);
     match (space.is_full(), has_reserve) {
         (true, true) => {
-            Check::bad(NAME, "doctor-disk-full").number("reserve", reserve_bytes / 1024)
+            Check::problem(NAME, "doctor-disk-full").with_number("reserve", reserve_bytes / 1024)
         }
-        (true, false) => Check::bad(NAME, "doctor-disk-used-up"),
-        (false, false) => Check::bad(NAME, "doctor-disk-no-reserve").number("free", free_mib),
-        _ if space.is_short() => Check::bad(NAME, "doctor-disk-short")
-            .number("free", free_mib)
-            .number("kept", space.kept_bytes() / MIB),
-        _ => Check::ok(NAME, "doctor-disk-ok").number("free", free_mib),
+        (true, false) => Check::problem(NAME, "doctor-disk-used-up"),
+        (false, false) => {
+            Check::problem(NAME, "doctor-disk-no-reserve").with_number("free", free_mib)
+        }
+        _ if space.is_low() => Check::problem(NAME, "doctor-disk-short")
+            .with_number("free", free_mib)
+            .with_number("kept", space.owner_reserve_bytes() / MIB),
+        _ => Check::passed(NAME, "doctor-disk-ok").with_number("free", free_mib),
     }
 }
 
 /// Checks that the wall clock is plausible.
-pub fn clock(home: &Path) -> Check {
+pub fn check_clock(home: &Path) -> Check {
     const NAME: &str = "clock";
     let newest = [vault_file::FILE, config::FILE]
         .iter()
         .filter_map(|file| home.join(file).metadata().ok()?.modified().ok())
         .max()
         .unwrap_or(SystemTime::UNIX_EPOCH);
-    clock_problem(SystemTime::now(), newest).unwrap_or_else(|| Check::ok(NAME, "doctor-clock-ok"))
+    clock_problem(SystemTime::now(), newest)
+        .unwrap_or_else(|| Check::passed(NAME, "doctor-clock-ok"))
 }
 
 /// Compares the clock with the program's age and the home's `newest` file.
 fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
     const NAME: &str = "clock";
-    if now < SystemTime::UNIX_EPOCH + BORN {
-        return Some(Check::bad(NAME, "doctor-clock-early"));
+    if now < SystemTime::UNIX_EPOCH + EARLIEST_PLAUSIBLE_TIME {
+        return Some(Check::problem(NAME, "doctor-clock-early"));
     }
 
     let behind = newest.duration_since(now).unwrap_or_default();
     if behind > CLOCK_BACK_MAX {
-        return Some(Check::bad(NAME, "doctor-clock-back").number("seconds", behind.as_secs()));
+        return Some(
+            Check::problem(NAME, "doctor-clock-back").with_number("seconds", behind.as_secs()),
+        );
     }
     None
 }
@@ -151,9 +161,9 @@ fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
 /// and blocks.
 #[must_use]
 pub fn examine_defences() -> Vec<Check> {
-    let checks: Vec<Check> = defences::gaps().into_iter().map(report_gap).collect();
+    let checks: Vec<Check> = defences::find_gaps().into_iter().map(report_gap).collect();
     if checks.is_empty() {
-        vec![Check::ok("defences", "doctor-defences-ok")]
+        vec![Check::passed("defences", "doctor-defences-ok")]
     } else {
         checks
     }
@@ -162,15 +172,15 @@ pub fn examine_defences() -> Vec<Check> {
 fn report_gap(gap: Gap) -> Check {
     const NAME: &str = "defences";
     match gap {
-        Gap::CallerUnknown => Check::bad(NAME, "node-caller-unknown"),
-        Gap::NoReader => Check::bad(NAME, "node-reader-not-started"),
+        Gap::CallerUnknown => Check::problem(NAME, "node-caller-unknown"),
+        Gap::NoReader => Check::problem(NAME, "node-reader-not-started"),
         // The person can do nothing about these, so they are reported but pass.
-        Gap::ReaderReads => Check::ok(NAME, "doctor-gap-reads"),
-        Gap::ReaderWrites => Check::ok(NAME, "doctor-gap-writes"),
-        Gap::ReaderConnects => Check::ok(NAME, "doctor-gap-connects"),
-        Gap::ReaderStarts => Check::ok(NAME, "doctor-gap-starts"),
-        Gap::ReaderGrows => Check::ok(NAME, "doctor-gap-grows"),
-        Gap::MemoryOpen => Check::ok(NAME, "doctor-gap-memory"),
+        Gap::ReaderReads => Check::passed(NAME, "doctor-gap-reads"),
+        Gap::ReaderWrites => Check::passed(NAME, "doctor-gap-writes"),
+        Gap::ReaderConnects => Check::passed(NAME, "doctor-gap-connects"),
+        Gap::ReaderStarts => Check::passed(NAME, "doctor-gap-starts"),
+        Gap::ReaderGrows => Check::passed(NAME, "doctor-gap-grows"),
+        Gap::MemoryOpen => Check::passed(NAME, "doctor-gap-memory"),
     }
 }
 
@@ -186,24 +196,27 @@ mod tests {
     fn a_file_that_others_may_read_is_named() {
         let outside = tempfile::tempdir().unwrap();
         fs::set_permissions(outside.path(), fs::Permissions::from_mode(0o700)).unwrap();
-        assert!(home(outside.path()).ok);
+        assert!(check_home(outside.path()).ok);
         let path = outside.path().join(vault_file::FILE);
         fs::write(&path, "").unwrap();
         fs::set_permissions(&path, fs::Permissions::from_mode(0o640)).unwrap();
-        let check = home(outside.path());
+        let check = check_home(outside.path());
         assert_eq!((check.ok, check.id), (false, "doctor-home-open"));
         assert_eq!(check.facts[1].1, Fact::Text("640".to_owned()));
     }
 
     #[test]
     fn a_home_that_takes_no_file_is_named() {
-        assert_eq!(closed(Path::new("/proc")).unwrap().id, "doctor-home-closed");
-        assert_eq!(closed(tempfile::tempdir().unwrap().path()), None);
+        assert_eq!(
+            check_writable(Path::new("/proc")).unwrap().id,
+            "doctor-home-closed"
+        );
+        assert_eq!(check_writable(tempfile::tempdir().unwrap().path()), None);
     }
 
     #[test]
     fn a_clock_before_this_program_or_behind_its_own_files_is_wrong() {
-        let now = SystemTime::UNIX_EPOCH + BORN + Duration::from_secs(1_000_000);
+        let now = SystemTime::UNIX_EPOCH + EARLIEST_PLAUSIBLE_TIME + Duration::from_secs(1_000_000);
         assert_eq!(clock_problem(now, now + Duration::from_secs(60)), None);
         assert_eq!(
             clock_problem(now, now + Duration::from_secs(600))
@@ -220,12 +233,12 @@ mod tests {
     #[test]
     fn a_disk_that_is_nearly_full_is_named() {
         let space = |free_mib: u64| {
-            Some(Space {
+            Some(DiskSpace {
                 free_bytes: free_mib << 20,
-                whole_bytes: 1 << 40,
+                total_bytes: 1 << 40,
             })
         };
-        let with_reserve = |space| disk(space, 8 << 20);
+        let with_reserve = |space| check_disk(space, 8 << 20);
         assert_eq!(
             with_reserve(space(255)).facts,
             [("free", Fact::Number(255)), ("kept", Fact::Number(256))]
@@ -235,7 +248,7 @@ mod tests {
             [false, true, true]
         );
         assert_eq!(with_reserve(space(1)).id, "doctor-disk-full");
-        assert_eq!(disk(space(1), 4_096).id, "doctor-disk-used-up");
-        assert_eq!(disk(space(256), 0).id, "doctor-disk-no-reserve");
+        assert_eq!(check_disk(space(1), 4_096).id, "doctor-disk-used-up");
+        assert_eq!(check_disk(space(256), 0).id, "doctor-disk-no-reserve");
     }
 }

@@ -13,13 +13,13 @@ use std::{
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::SOCKET,
-    own_name::{node_id, node_name},
+    own_name::{generate_node_id, validate_node_name},
     vault::normalized,
 };
 use allod_crypto::{Protection, Vault};
 use allod_network::ports;
 use allod_platform::{
-    file::{make_directory_private, shown},
+    file::{display_path, make_directory_private},
     home::{self, Home, WithPath, create_directory, replace_file, sync_directory},
     local_socket, rng,
 };
@@ -32,7 +32,7 @@ pub use crate::config::STORE;
 use crate::config::{self, Settings};
 
 /// The marker file of an unfinished home.
-const MARK: &str = "unfinished";
+const MARKER: &str = "unfinished";
 /// The other files of a new home.
 const FILES: [&str; 2] = [vault_file::FILE, config::FILE];
 const DIRECTORIES: [&str; 2] = [STORE, LOG];
@@ -78,10 +78,10 @@ pub fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), Failure>
         kind,
         passphrase,
     } = options;
-    let name = node_name(&name)?;
-    let passphrase = passphrase.map(passphrase::checked).transpose()?;
+    let name = validate_node_name(&name)?;
+    let passphrase = passphrase.map(passphrase::validate).transpose()?;
     let unfinished = Unfinished::begin(&dir)?;
-    let made = make(&dir, name, kind, passphrase.as_ref(), &mut rng()).with_path(&dir)?;
+    let made = create_home(&dir, name, kind, passphrase.as_ref(), &mut rng()).with_path(&dir)?;
     Ok((unfinished, made))
 }
 
@@ -89,42 +89,42 @@ pub fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), Failure>
 pub struct Unfinished {
     home: Home,
     /// Whether the directory existed before.
-    found: bool,
+    existed_before: bool,
 }
 
 impl Unfinished {
     /// Locks a free directory, deletes any unfinished home in it, and writes the marker.
     pub(super) fn begin(dir: &Path) -> Result<Self, Failure> {
-        confirm_free(dir)?;
+        require_available(dir)?;
         // This is checked now, before the user writes down the phrase of a home that could never
         // run.
-        confirm_socket_path(&dir.join(SOCKET))?;
+        check_socket_path(&dir.join(SOCKET))?;
 
         let existed_before = dir.exists();
         create_directory(dir).with_path(dir)?;
-        home::confirm_own(dir)?;
-        if entries(dir).with_path(dir)?.is_empty() {
+        home::require_owned(dir)?;
+        if list_entries(dir).with_path(dir)?.is_empty() {
             // Somebody may have created the empty directory beforehand, with other permissions.
             make_directory_private(dir).with_path(dir)?;
         }
-        Self::take(dir, existed_before)
+        Self::lock_and_mark(dir, existed_before)
     }
 
     /// Locks and marks a directory that was free a moment ago.
-    fn take(dir: &Path, existed_before: bool) -> Result<Self, Failure> {
+    fn lock_and_mark(dir: &Path, existed_before: bool) -> Result<Self, Failure> {
         let home = Home::open(dir)?;
         // Another process may have finished a home here in the meantime.
-        confirm_free(dir)?;
-        clear(dir).with_path(dir)?;
-        replace_file(&dir.join(MARK), b"").with_path(dir)?;
+        require_available(dir)?;
+        delete_unfinished(dir).with_path(dir)?;
+        replace_file(&dir.join(MARKER), b"").with_path(dir)?;
         Ok(Self {
             home,
-            found: existed_before,
+            existed_before,
         })
     }
 
     /// Writes the settings and makes the directories.
-    pub(super) fn furnish(dir: &Path, settings: &Settings) -> io::Result<()> {
+    pub(super) fn write_skeleton(dir: &Path, settings: &Settings) -> io::Result<()> {
         settings.write(dir)?;
         create_directory(&dir.join(STORE))?;
         create_directory(&dir.join(LOG))
@@ -133,29 +133,37 @@ impl Unfinished {
     /// Removes the marker.
     pub fn finish(self) -> Result<(), Failure> {
         let dir = self.home.dir();
-        fs::remove_file(dir.join(MARK)).with_path(dir)?;
+        fs::remove_file(dir.join(MARKER)).with_path(dir)?;
         Ok(sync_directory(dir).with_path(dir)?)
     }
 
     /// Deletes everything that was created, and ignores errors.
-    pub(super) fn give_up(self) {
+    pub(super) fn discard(self) {
         let dir = self.home.dir().to_owned();
-        if clear(&dir).is_ok() && self.home.remove_lock().is_ok() && !self.found {
+        if delete_unfinished(&dir).is_ok()
+            && self.home.remove_lock().is_ok()
+            && !self.existed_before
+        {
             let _ = fs::remove_dir(dir);
         }
     }
 }
 
 /// Writes the settings and a new vault.
-fn make(
+fn create_home(
     dir: &Path,
     name: String,
     kind: NodeKind,
     passphrase: Option<&Zeroizing<String>>,
     rng: &mut dyn CryptoRng,
 ) -> io::Result<Initialised> {
-    let settings = Settings::new(node_id(rng), name, kind.into(), ports::free(rng));
-    Unfinished::furnish(dir, &settings)?;
+    let settings = Settings::new(
+        generate_node_id(rng),
+        name,
+        kind.into(),
+        ports::choose_free(rng),
+    );
+    Unfinished::write_skeleton(dir, &settings)?;
 
     let normalized = passphrase.map(normalized);
     let protection = normalized.as_ref().map_or(Protection::None, |text| {
@@ -173,17 +181,20 @@ fn make(
 }
 
 /// Checks that the directory is missing, is empty, or holds an unfinished home.
-pub fn confirm_free(dir: &Path) -> Result<(), Failure> {
-    if is_half_made(dir) {
+pub fn require_available(dir: &Path) -> Result<(), Failure> {
+    if is_unfinished(dir) {
         return Ok(());
     }
     if dir.join(vault_file::FILE).exists() || dir.join(config::FILE).exists() {
-        return Err(NodeRefusal::HomeExists { home: shown(dir) }.into());
+        return Err(NodeRefusal::HomeExists {
+            home: display_path(dir),
+        }
+        .into());
     }
 
     // A process that was killed before it wrote the marker may have left these two.
-    let leftovers = [dir.join(LOCK), home::unfinished(&dir.join(MARK))];
-    match entries(dir) {
+    let leftovers = [dir.join(LOCK), home::temporary_path(&dir.join(MARKER))];
+    match list_entries(dir) {
         Ok(entries)
             if entries
                 .iter()
@@ -191,7 +202,10 @@ pub fn confirm_free(dir: &Path) -> Result<(), Failure> {
         {
             Ok(())
         }
-        Ok(_) => Err(NodeRefusal::HomeNotEmpty { home: shown(dir) }.into()),
+        Ok(_) => Err(NodeRefusal::HomeNotEmpty {
+            home: display_path(dir),
+        }
+        .into()),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         Err(error) => Err(Failure::io(dir, &error)),
     }
@@ -199,19 +213,19 @@ pub fn confirm_free(dir: &Path) -> Result<(), Failure> {
 
 /// Whether making this home was interrupted.
 #[must_use]
-pub fn is_half_made(dir: &Path) -> bool {
-    dir.join(MARK).exists()
+pub fn is_unfinished(dir: &Path) -> bool {
+    dir.join(MARKER).exists()
 }
 
-fn entries(dir: &Path) -> io::Result<Vec<String>> {
+fn list_entries(dir: &Path) -> io::Result<Vec<String>> {
     fs::read_dir(dir)?
         .map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()))
         .collect()
 }
 
 /// Deletes the files of an unfinished home.
-fn clear(dir: &Path) -> io::Result<()> {
-    for path in made_in(dir) {
+fn delete_unfinished(dir: &Path) -> io::Result<()> {
+    for path in new_home_paths(dir) {
         home::remove(&path)?;
     }
     sync_directory(dir)
@@ -219,23 +233,23 @@ fn clear(dir: &Path) -> io::Result<()> {
 
 /// The paths of a new home, in the order of deletion. The marker is last, since the rest would look
 /// like a finished home without it.
-fn made_in(dir: &Path) -> Vec<PathBuf> {
+fn new_home_paths(dir: &Path) -> Vec<PathBuf> {
     let mut paths: Vec<PathBuf> = DIRECTORIES.iter().map(|name| dir.join(name)).collect();
-    for name in FILES.iter().chain([&MARK]) {
+    for name in FILES.iter().chain([&MARKER]) {
         let file = dir.join(name);
-        paths.push(home::unfinished(&file));
+        paths.push(home::temporary_path(&file));
         paths.push(file);
     }
     paths
 }
 
 /// Checks that the path is short enough for a socket.
-pub fn confirm_socket_path(path: &Path) -> Result<(), Failure> {
+pub fn check_socket_path(path: &Path) -> Result<(), Failure> {
     if path.as_os_str().len() <= local_socket::PATH_MAX_BYTES {
         return Ok(());
     }
     Err(NodeRefusal::SocketPathTooLong {
-        path: shown(path),
+        path: display_path(path),
         most: local_socket::PATH_MAX_BYTES as u64,
     }
     .into())
@@ -252,7 +266,7 @@ mod tests {
     use super::*;
     use crate::{
         fixtures::past_the_lock,
-        vault_file::{Key, VaultFile},
+        vault_file::{VaultFile, VaultSecret},
     };
 
     fn options(home: &Path, passphrase: Option<&str>) -> InitOptions {
@@ -295,16 +309,24 @@ mod tests {
             assert_eq!(mode(&dir.join(part)), expected, "{part}");
         }
 
-        let vault = VaultFile::of(&dir);
+        let vault = VaultFile::for_home(&dir);
         let text = |text: &str| Zeroizing::new(text.to_owned());
-        vault.open(&Key::Passphrase(text("open sesame"))).unwrap();
-        vault.open(&Key::Phrase(made.phrase)).unwrap();
+        vault
+            .unlock(&VaultSecret::Passphrase(text("open sesame")))
+            .unwrap();
+        vault.unlock(&VaultSecret::Phrase(made.phrase)).unwrap();
         assert_eq!(
-            vault.open(&Key::Passphrase(text("open"))).unwrap_err().id,
+            vault
+                .unlock(&VaultSecret::Passphrase(text("open")))
+                .unwrap_err()
+                .id,
             "node-wrong-passphrase"
         );
-        assert_eq!(vault.open(&Key::None).unwrap_err().id, "node-no-passphrase");
-        assert!(!is_half_made(&dir));
+        assert_eq!(
+            vault.unlock(&VaultSecret::None).unwrap_err().id,
+            "node-no-passphrase"
+        );
+        assert!(!is_unfinished(&dir));
     }
 
     #[test]
@@ -355,7 +377,7 @@ mod tests {
             Err(Failure::from(NodeRefusal::Stopping {}))
         });
         assert_eq!(unseen.unwrap_err().id, "node-stopping");
-        assert!(is_half_made(&dir));
+        assert!(is_unfinished(&dir));
 
         let mut words = 0;
         let shown = past_the_lock(|| {
@@ -365,7 +387,7 @@ mod tests {
             })
         });
         shown.unwrap();
-        assert!(words == 24 && !is_half_made(&dir));
+        assert!(words == 24 && !is_unfinished(&dir));
     }
 
     #[test]
@@ -412,7 +434,7 @@ mod tests {
         for cut in 0..5 {
             let dir = outside.path().join(format!("cut{cut}"));
             create_directory(&dir).unwrap();
-            replace_file(&dir.join(MARK), b"").unwrap();
+            replace_file(&dir.join(MARKER), b"").unwrap();
             for part in ["config.toml", "store", "log", "vault"].iter().take(cut) {
                 match *part {
                     directory @ ("store" | "log") => {
@@ -421,10 +443,10 @@ mod tests {
                     file => drop(fs::copy(whole.join(file), dir.join(file)).unwrap()),
                 }
             }
-            assert!(is_half_made(&dir));
+            assert!(is_unfinished(&dir));
 
             init_now(|| options(&dir, None)).unwrap();
-            assert!(!is_half_made(&dir));
+            assert!(!is_unfinished(&dir));
             assert_ne!(
                 fs::read(dir.join("vault")).unwrap(),
                 fs::read(whole.join("vault")).unwrap()
@@ -458,15 +480,15 @@ mod tests {
             fs::write(dir.join(name), "").unwrap();
         }
 
-        for path in made_in(&dir) {
+        for path in new_home_paths(&dir) {
             assert!(
-                is_half_made(&dir),
+                is_unfinished(&dir),
                 "it has no mark, and {} is there",
                 path.display()
             );
             home::remove(&path).unwrap();
         }
-        assert_eq!(entries(&dir).unwrap(), ["lock"]);
+        assert_eq!(list_entries(&dir).unwrap(), ["lock"]);
     }
 
     #[test]
@@ -476,14 +498,14 @@ mod tests {
         init_now(|| options(&dir, None)).unwrap();
         let theirs = fs::read(dir.join("vault")).unwrap();
         assert_eq!(
-            past_the_lock(|| Unfinished::take(&dir, true))
+            past_the_lock(|| Unfinished::lock_and_mark(&dir, true))
                 .err()
                 .unwrap()
                 .id,
             "node-home-exists"
         );
         assert_eq!(fs::read(dir.join("vault")).unwrap(), theirs);
-        assert!(!is_half_made(&dir));
+        assert!(!is_unfinished(&dir));
     }
 
     #[test]
@@ -494,7 +516,7 @@ mod tests {
             init_now(|| options(outside.path(), None)).err().unwrap().id,
             "node-home-not-empty"
         );
-        assert_eq!(entries(outside.path()).unwrap(), ["thesis.tex"]);
+        assert_eq!(list_entries(outside.path()).unwrap(), ["thesis.tex"]);
     }
 
     #[test]
@@ -533,8 +555,8 @@ mod tests {
             "a\u{7}b",
             &"x".repeat(PETNAME_MAX_BYTES + 1),
         ] {
-            assert_eq!(node_name(name).unwrap_err().id, "node-bad-name");
+            assert_eq!(validate_node_name(name).unwrap_err().id, "node-bad-name");
         }
-        assert_eq!(node_name(" Zoe\u{308} ").unwrap(), "Zo\u{eb}");
+        assert_eq!(validate_node_name(" Zoe\u{308} ").unwrap(), "Zo\u{eb}");
     }
 }

@@ -11,13 +11,14 @@
 //! # Example
 //!
 //! ```
-//! use allod_core::kind::KindWord;
+//! use allod_core::kind::ConfiguredKind;
 //! use allod_home::config::Settings;
 //!
 //! let home = tempfile::tempdir()?;
 //! assert_eq!(Settings::load(home.path()).unwrap_err().id, "node-no-home");
 //!
-//! let settings = Settings::new("k7q2m4xa".to_owned(), "Alice".to_owned(), KindWord::Person, 0);
+//! let id = "k7q2m4xa".to_owned();
+//! let settings = Settings::new(id, "Alice".to_owned(), ConfiguredKind::Person, 0);
 //! settings.write(home.path())?;
 //! assert_eq!(Settings::load(home.path()), Ok(settings));
 //! # Ok::<(), std::io::Error>(())
@@ -43,6 +44,6 @@ pub mod vault_file;
 
 pub use self::{
     init::{InitOptions, Initialised, init},
-    passphrase::{Prompt, set_by_phrase},
+    passphrase::{Prompt, reset_with_phrase},
     restore::{RestoreOptions, restore},
 };

@@ -22,22 +22,22 @@ use tracing_subscriber::{
 
 use self::libraries::LibraryLog;
 
-const LEVEL: &str = "ALLOD_LOG";
+const LEVEL_VARIABLE: &str = "ALLOD_LOG";
 /// Lines are written in full only from the crates whose names begin with this.
-const OURS: &str = "allod";
+const OWN_CRATE_PREFIX: &str = "allod";
 
 /// Starts logging, unless it has been started already.
 pub fn start() {
     let colours =
         io::stderr().is_terminal() && env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
-    let level = level(env::var(LEVEL).ok().as_deref());
-    let subscriber = tracing_subscriber::registry().with(layer(io::stderr, level, colours));
+    let level = parse_level(env::var(LEVEL_VARIABLE).ok().as_deref());
+    let subscriber = tracing_subscriber::registry().with(build_layer(io::stderr, level, colours));
     if tracing::subscriber::set_global_default(subscriber).is_ok() {
         LibraryLog::new(io::stderr).install_as_logger(level);
     }
 }
 
-fn level(name: Option<&str>) -> LevelFilter {
+fn parse_level(name: Option<&str>) -> LevelFilter {
     match name.map(str::to_ascii_lowercase).as_deref() {
         Some("off") => LevelFilter::OFF,
         Some("error") => LevelFilter::ERROR,
@@ -48,11 +48,11 @@ fn level(name: Option<&str>) -> LevelFilter {
     }
 }
 
-fn layer<W>(writer: W, level: LevelFilter, colours: bool) -> impl Layer<Registry>
+fn build_layer<W>(writer: W, level: LevelFilter, colours: bool) -> impl Layer<Registry>
 where
     W: for<'a> MakeWriter<'a> + Clone + Send + Sync + 'static,
 {
-    let ours = Targets::new().with_target(OURS, level);
+    let ours = Targets::new().with_target(OWN_CRATE_PREFIX, level);
     let libraries = LibraryLog::new(writer.clone()).into_layer(level);
     let own_lines = fmt::layer()
         .with_writer(writer)
@@ -89,7 +89,7 @@ mod tests {
         let written = Written::default();
         let writer = written.clone();
         let subscriber =
-            tracing_subscriber::registry().with(layer(move || writer.clone(), level, false));
+            tracing_subscriber::registry().with(build_layer(move || writer.clone(), level, false));
         tracing::subscriber::with_default(subscriber, work);
         String::from_utf8(written.0.lock().unwrap().clone()).unwrap()
     }
@@ -181,9 +181,9 @@ mod tests {
 
     #[test]
     fn a_level_that_is_none_is_the_usual_one() {
-        assert_eq!(level(Some("DEBUG")), LevelFilter::DEBUG);
+        assert_eq!(parse_level(Some("DEBUG")), LevelFilter::DEBUG);
         assert_eq!(
-            (level(Some("libp2p=trace")), level(None)),
+            (parse_level(Some("libp2p=trace")), parse_level(None)),
             (LevelFilter::INFO, LevelFilter::INFO)
         );
     }

@@ -9,17 +9,17 @@ use std::{
     path::{Path, PathBuf},
 };
 
-pub use allod_core::passphrase::checked;
+pub use allod_core::passphrase::validate;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::PASSPHRASE_MAX_BYTES,
-    passphrase::{bad, has_valid_length},
+    passphrase::{has_valid_length, malformed_failure},
 };
 use allod_crypto::ProtectionKind;
-use allod_platform::{file::shown, service};
+use allod_platform::{file::display_path, service};
 use zeroize::Zeroizing;
 
-use super::vault_file::{Key, VaultFile, protect};
+use super::vault_file::{VaultFile, VaultSecret, set_passphrase};
 
 /// Asks for the passphrase. The command line supplies it if there is a terminal.
 pub type Prompt = Box<dyn FnOnce() -> io::Result<Zeroizing<String>> + Send>;
@@ -37,56 +37,57 @@ const FILE_MAX_BYTES: usize = 2 * PASSPHRASE_MAX_BYTES + 8;
 
 impl PassphraseSources {
     /// Gets the key from the first available source: the file, the credential, or the prompt.
-    pub fn key(self, protection: ProtectionKind) -> Result<Key, Failure> {
-        self.key_from(protection, service::credentials())
+    pub fn obtain_key(self, protection: ProtectionKind) -> Result<VaultSecret, Failure> {
+        self.obtain_key_with(protection, service::credentials_directory())
     }
 
-    /// Whether [`PassphraseSources::key`] would read a file.
+    /// Whether [`PassphraseSources::obtain_key`] would read a file.
     #[must_use]
     pub fn has_file(&self) -> bool {
         self.file.is_some()
-            || service::credentials().is_some_and(|folder| folder.join(CREDENTIAL).exists())
+            || service::credentials_directory()
+                .is_some_and(|folder| folder.join(CREDENTIAL).exists())
     }
 
-    fn key_from(
+    fn obtain_key_with(
         self,
         protection: ProtectionKind,
         credentials: Option<PathBuf>,
-    ) -> Result<Key, Failure> {
+    ) -> Result<VaultSecret, Failure> {
         if protection == ProtectionKind::None {
-            return Ok(Key::None);
+            return Ok(VaultSecret::None);
         }
 
         let credential = || Some(credentials?.join(CREDENTIAL)).filter(|path| path.exists());
         if let Some(file) = self.file.or_else(credential) {
-            return read_file(&file).map(Key::Passphrase);
+            return read_file(&file).map(VaultSecret::Passphrase);
         }
 
         let prompt = self.prompt.ok_or(NodeRefusal::NoPassphrase {})?;
         prompt()
-            .map(Key::Passphrase)
+            .map(VaultSecret::Passphrase)
             .map_err(|_| NodeRefusal::NoPassphrase {}.into())
     }
 }
 
 /// Sets or removes the passphrase of a stopped node, using its recovery phrase.
-pub fn set_by_phrase(
+pub fn reset_with_phrase(
     home: &Path,
     phrase: Zeroizing<String>,
     passphrase: Option<&Zeroizing<String>>,
     rng: &mut dyn rand_core::CryptoRng,
 ) -> Result<(), Failure> {
     if let Some(passphrase) = passphrase {
-        checked(passphrase.clone())?;
+        validate(passphrase.clone())?;
     }
 
-    let vault_file = VaultFile::of(home);
+    let vault_file = VaultFile::for_home(home);
     // A missing vault is reported first. Changing the vault then needs the home's lock.
     vault_file.read()?;
     let _lock = allod_platform::home::Home::open(home)?;
 
-    let mut vault = vault_file.open(&Key::Phrase(phrase))?;
-    protect(&mut vault, passphrase, rng);
+    let mut vault = vault_file.unlock(&VaultSecret::Phrase(phrase))?;
+    set_passphrase(&mut vault, passphrase, rng);
     vault_file.replace(&vault, rng)
 }
 
@@ -94,11 +95,11 @@ pub fn set_by_phrase(
 /// but can't be set as a new one.
 pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let refused = |detail: String| NodeRefusal::PassphraseFile {
-        path: shown(path),
+        path: display_path(path),
         detail,
     };
     let bytes = read_secret(path, FILE_MAX_BYTES).map_err(|error| refused(error.to_string()))?;
-    let text = allod_platform::file::secret_text(&bytes)
+    let text = allod_platform::file::decode_secret(&bytes)
         .ok_or_else(|| refused("it is not UTF-8".to_owned()))?;
 
     let line = text.strip_suffix('\n').unwrap_or(&text);
@@ -106,7 +107,7 @@ pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     if has_valid_length(line) {
         Ok(Zeroizing::new(line.to_owned()))
     } else {
-        Err(bad(line))
+        Err(malformed_failure(line))
     }
 }
 
@@ -125,7 +126,7 @@ mod tests {
     use allod_core::vault::normalized;
     use allod_protocol::model::refusal::Code;
 
-    use allod_core::passphrase::suggestion;
+    use allod_core::passphrase::generate_suggestion;
 
     use super::*;
     use crate::fixtures::past_the_lock;
@@ -163,12 +164,15 @@ mod tests {
             "abcdefghijklmn",
         ] {
             assert_eq!(
-                checked(weak.to_owned().into()).unwrap_err().id,
+                validate(weak.to_owned().into()).unwrap_err().id,
                 "node-weak-passphrase",
                 "{weak}"
             );
         }
-        assert!(checked(suggestion().into()).is_ok() && suggestion() != suggestion());
+        assert!(
+            validate(generate_suggestion().into()).is_ok()
+                && generate_suggestion() != generate_suggestion()
+        );
     }
 
     #[test]
@@ -210,10 +214,13 @@ mod tests {
             prompt: None,
         };
         let failure = ways
-            .key_from(ProtectionKind::Passphrase, None)
+            .obtain_key_with(ProtectionKind::Passphrase, None)
             .err()
             .unwrap();
-        assert_eq!((failure.id, failure.code.exit()), ("node-no-passphrase", 6));
+        assert_eq!(
+            (failure.id, failure.code.exit_code()),
+            ("node-no-passphrase", 6)
+        );
     }
 
     #[test]
@@ -227,10 +234,10 @@ mod tests {
                 prompt: Some(prompt),
             };
             match ways
-                .key_from(ProtectionKind::Passphrase, Some(credentials.path().into()))
+                .obtain_key_with(ProtectionKind::Passphrase, Some(credentials.path().into()))
                 .unwrap()
             {
-                Key::Passphrase(text) => text.as_str().to_owned(),
+                VaultSecret::Passphrase(text) => text.as_str().to_owned(),
                 _ => panic!("a passphrase"),
             }
         };
@@ -246,11 +253,11 @@ mod tests {
         let made = crate::fixtures::TestHome::new(None);
         let home = made.dir();
         let phrase = Zeroizing::new(made.phrase.clone());
-        let vault = VaultFile::of(&home);
+        let vault = VaultFile::for_home(&home);
         let before = std::fs::read(vault.path()).unwrap();
         let set = |text: &str| {
             let text = Zeroizing::new(text.to_owned());
-            set_by_phrase(
+            reset_with_phrase(
                 &home,
                 phrase.clone(),
                 Some(&text),
@@ -276,7 +283,9 @@ mod tests {
         past_the_lock(|| set("open sesame")).unwrap();
         assert!(
             vault
-                .open(&Key::Passphrase(Zeroizing::new("open sesame".to_owned())))
+                .unlock(&VaultSecret::Passphrase(Zeroizing::new(
+                    "open sesame".to_owned()
+                )))
                 .is_ok()
         );
     }

@@ -11,16 +11,16 @@ use std::{
 
 pub use allod_core::restore::read_backup;
 use allod_core::{
-    backup::{About, ClosedBackup},
+    backup::{BackupMetadata, ClosedBackup},
     failure::Failure,
-    restore::Opened,
+    restore::UnlockedBackup,
 };
 use allod_network::ports;
 use allod_platform::{
     home::{WithPath, replace_file},
     rng,
 };
-use allod_protocol::operations::review::Waiting;
+use allod_protocol::operations::review::PendingReview;
 use allod_store::{EngineName, IfMissing};
 use zeroize::Zeroizing;
 
@@ -28,7 +28,7 @@ use super::{
     clock::{self, Clock},
     init::{STORE, Unfinished},
     passphrase,
-    vault_file::{self, protect},
+    vault_file::{self, set_passphrase},
 };
 use crate::config::{GatewaySettings, Settings};
 
@@ -49,8 +49,8 @@ pub struct RestoreOptions {
 pub fn restore(
     backup: ClosedBackup<impl Read>,
     options: RestoreOptions,
-) -> Result<(About, Waiting), Failure> {
-    clock::confirm()?;
+) -> Result<(BackupMetadata, PendingReview), Failure> {
+    clock::require_after_1970()?;
     let RestoreOptions {
         home: dir,
         engine,
@@ -58,51 +58,51 @@ pub fn restore(
         phrase,
         passphrase,
     } = options;
-    let passphrase = passphrase.map(passphrase::checked).transpose()?;
-    let mut opened = Opened::new(backup, path, &phrase)?;
+    let passphrase = passphrase.map(passphrase::validate).transpose()?;
+    let mut opened = UnlockedBackup::new(backup, path, &phrase)?;
     let unfinished = Unfinished::begin(&dir)?;
 
-    match fill(&dir, engine, &mut opened, passphrase.as_ref()) {
+    match write_home(&dir, engine, &mut opened, passphrase.as_ref()) {
         Ok(waiting) => {
             unfinished.finish()?;
             Ok((opened.about, waiting))
         }
         Err(failure) => {
-            unfinished.give_up();
+            unfinished.discard();
             Err(failure)
         }
     }
 }
 
 /// Writes the settings, the store and the vault. Returns what a company has to review.
-fn fill(
+fn write_home(
     dir: &Path,
     engine: EngineName,
-    backup: &mut Opened<impl Read>,
+    backup: &mut UnlockedBackup<impl Read>,
     passphrase: Option<&Zeroizing<String>>,
-) -> Result<Waiting, Failure> {
+) -> Result<PendingReview, Failure> {
     let rng = &mut rng();
-    Unfinished::furnish(dir, &settings_of(&backup.about, engine)).with_path(dir)?;
+    Unfinished::write_skeleton(dir, &settings_from_backup(&backup.about, engine)).with_path(dir)?;
     GatewaySettings::restore(dir, &backup.about.gateway)?;
 
     let mut store = allod_store::open(engine, &dir.join(STORE), IfMissing::Create)?;
-    let waiting = backup.fill(&mut *store, || Clock::start().now(), rng)?;
+    let waiting = backup.restore_into(&mut *store, || Clock::start().now(), rng)?;
     drop(store);
 
     let vault = &mut backup.vault;
-    protect(vault, passphrase, rng);
+    set_passphrase(vault, passphrase, rng);
     vault.set_store_created();
     replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).with_path(dir)?;
     Ok(waiting)
 }
 
 /// The settings from the backup, with this machine's store engine.
-fn settings_of(metadata: &About, engine: EngineName) -> Settings {
+fn settings_from_backup(metadata: &BackupMetadata, engine: EngineName) -> Settings {
     let mut settings = Settings::new(
-        metadata.node.clone(),
+        metadata.node_id.clone(),
         metadata.name.clone(),
         metadata.kind,
-        ports::free(&mut rng()),
+        ports::choose_free(&mut rng()),
     );
     settings.carry = metadata.carry;
     settings.listen.clone_from(&metadata.listen);

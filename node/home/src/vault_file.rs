@@ -17,15 +17,15 @@ use std::{
     time::{Duration, Instant},
 };
 
-pub use allod_core::vault::{Key, protect};
+pub use allod_core::vault::{VaultSecret, set_passphrase};
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    limits::{FILES_AWAITED, VAULT_MAX_BYTES},
+    limits::{FILE_DESCRIPTOR_TIMEOUT, VAULT_MAX_BYTES},
     vault,
 };
 use allod_crypto::{LockedVault, Vault};
 use allod_platform::{
-    file::shown,
+    file::display_path,
     home::{Pinned, WithPath, open_file, replace_file},
     locked,
     process::is_out_of_files,
@@ -43,13 +43,13 @@ pub const FILE: &str = crate::config::VAULT;
 pub struct VaultFile {
     path: PathBuf,
     /// The home directory as it was at the start, if it could be opened.
-    place: Option<Pinned>,
+    directory: Option<Pinned>,
     /// The current file. The mutex also serialises replacements.
-    newest: Mutex<Option<Pinned>>,
-    in_database: Option<InDatabase>,
+    current: Mutex<Option<Pinned>>,
+    in_database: Option<DatabaseVault>,
 }
 
-struct InDatabase {
+struct DatabaseVault {
     shard: Arc<Shard>,
     /// What the shard's row holds, from the takeover on. Reading it never waits for the database.
     bytes: Mutex<Option<Zeroizing<Vec<u8>>>>,
@@ -58,29 +58,29 @@ struct InDatabase {
 impl VaultFile {
     /// Refers to the vault file of this home, without reading it.
     #[must_use]
-    pub fn of(home: &Path) -> Self {
+    pub fn for_home(home: &Path) -> Self {
         Self {
             path: home.join(FILE),
-            place: Pinned::of(home).ok(),
-            newest: Mutex::default(),
+            directory: Pinned::open(home).ok(),
+            current: Mutex::default(),
             in_database: None,
         }
     }
 
-    /// Refers to the vault of this shard. It can be read after [`VaultFile::take_over`].
+    /// Refers to the vault of this shard. It can be read after [`VaultFile::cache_bytes`].
     #[must_use]
     pub fn in_database(home: &Path, shard: Arc<Shard>) -> Self {
         Self {
-            in_database: Some(InDatabase {
+            in_database: Some(DatabaseVault {
                 shard,
                 bytes: Mutex::default(),
             }),
-            ..Self::of(home)
+            ..Self::for_home(home)
         }
     }
 
     /// Caches the bytes that the shard's row holds, as a takeover has found them.
-    pub fn take_over(&self, bytes: Zeroizing<Vec<u8>>) {
+    pub fn cache_bytes(&self, bytes: Zeroizing<Vec<u8>>) {
         if let Some(database) = &self.in_database {
             *locked(&database.bytes) = Some(bytes);
         }
@@ -133,15 +133,15 @@ impl VaultFile {
             NodeRefusal::VaultInDatabase {}.into()
         } else {
             NodeRefusal::NoVault {
-                home: shown(self.home()),
+                home: display_path(self.home()),
             }
             .into()
         }
     }
 
     /// Unlocks the vault. A passphrase blocks the thread for a quarter of a second.
-    pub fn open(&self, key: &Key) -> Result<Vault, Failure> {
-        key.open(&self.read()?)
+    pub fn unlock(&self, key: &VaultSecret) -> Result<Vault, Failure> {
+        key.unlock(&self.read()?)
     }
 
     /// Replaces the file atomically and durably.
@@ -149,11 +149,11 @@ impl VaultFile {
         if let Some(database) = &self.in_database {
             let bytes = vault.to_bytes(rng);
             database.shard.replace_vault(&bytes)?;
-            self.take_over(bytes);
+            self.cache_bytes(bytes);
             return Ok(());
         }
 
-        let mut current = locked(&self.newest);
+        let mut current = locked(&self.current);
         *current = self.write(&vault.to_bytes(rng), current.take())?;
         Ok(())
     }
@@ -161,8 +161,8 @@ impl VaultFile {
     /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be
     /// called again.
     pub fn recreate_if_removed(&self) -> Result<bool, Failure> {
-        let mut current = locked(&self.newest);
-        if self.in_database.is_some() || current.as_ref().is_some_and(Pinned::is_kept) {
+        let mut current = locked(&self.current);
+        if self.in_database.is_some() || current.as_ref().is_some_and(Pinned::is_in_place) {
             return Ok(false);
         }
 
@@ -183,19 +183,19 @@ impl VaultFile {
     /// retries.
     fn write(&self, bytes: &[u8], mut spare: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
         if self
-            .place
+            .directory
             .as_ref()
-            .is_some_and(|directory| !directory.is_kept())
+            .is_some_and(|directory| !directory.is_in_place())
         {
             return Err(NodeRefusal::HomeMoved {
-                home: shown(self.home()),
+                home: display_path(self.home()),
             }
             .into());
         }
 
         let began = Instant::now();
         while let Err(error) = replace_file(&self.path, bytes) {
-            if !is_out_of_files(&error) || began.elapsed() > FILES_AWAITED {
+            if !is_out_of_files(&error) || began.elapsed() > FILE_DESCRIPTOR_TIMEOUT {
                 return Err(Failure::io(&self.path, &error));
             }
             // Connections of strangers can use up all descriptors for a while.
@@ -223,8 +223,8 @@ mod tests {
     fn a_vault_is_never_written_over_that_of_another_home() {
         let old = TestHome::new(None);
         let new = TestHome::new(None);
-        let file = VaultFile::of(&old.dir());
-        let vault = file.open(&Key::None).unwrap();
+        let file = VaultFile::for_home(&old.dir());
+        let vault = file.unlock(&VaultSecret::None).unwrap();
         file.recreate_if_removed().unwrap();
         fs::rename(old.dir(), old.dir().with_file_name("away")).unwrap();
         fs::rename(new.dir(), old.dir()).unwrap();
@@ -243,8 +243,8 @@ mod tests {
     #[test]
     fn only_the_newest_vault_is_written_again() {
         let home = TestHome::new(None);
-        let file = VaultFile::of(&home.dir());
-        let mut vault = file.open(&Key::None).unwrap();
+        let file = VaultFile::for_home(&home.dir());
+        let mut vault = file.unlock(&VaultSecret::None).unwrap();
         assert!(!file.recreate_if_removed().unwrap());
 
         let oldest = fs::read(file.path()).unwrap();
@@ -279,8 +279,8 @@ mod tests {
         }
 
         let home = TestHome::new(None);
-        let file = VaultFile::of(&home.dir());
-        let mut vault = file.open(&Key::None).unwrap();
+        let file = VaultFile::for_home(&home.dir());
+        let mut vault = file.unlock(&VaultSecret::None).unwrap();
         file.recreate_if_removed().unwrap();
         let mut others = Vec::new();
         let full = loop {
@@ -294,7 +294,7 @@ mod tests {
         vault.set_store_created();
         file.replace(&vault, &mut rng()).unwrap();
         drop(others);
-        assert!(file.open(&Key::None).unwrap().store_created());
+        assert!(file.unlock(&VaultSecret::None).unwrap().store_created());
     }
 
     #[test]
@@ -303,9 +303,9 @@ mod tests {
         let apart = "un bel e\u{301}te\u{301} chaud";
         for set in [composed, apart] {
             let home = TestHome::new(Some(set));
-            let file = VaultFile::of(&home.dir());
+            let file = VaultFile::for_home(&home.dir());
             for typed in [composed, apart] {
-                file.open(&Key::Passphrase(typed.to_owned().into()))
+                file.unlock(&VaultSecret::Passphrase(typed.to_owned().into()))
                     .unwrap();
             }
         }
@@ -316,17 +316,17 @@ mod tests {
         let composed = "\u{e9}t\u{e9}";
         let apart = "e\u{301}te\u{301}";
         let home = TestHome::new(None);
-        let file = VaultFile::of(&home.dir());
-        let mut vault = file.open(&Key::None).unwrap();
+        let file = VaultFile::for_home(&home.dir());
+        let mut vault = file.unlock(&VaultSecret::None).unwrap();
         for set in [composed, apart] {
-            protect(
+            set_passphrase(
                 &mut vault,
                 Some(&Zeroizing::new(set.to_owned())),
                 &mut rng(),
             );
             file.replace(&vault, &mut rng()).unwrap();
             for typed in [composed, apart] {
-                file.open(&Key::Passphrase(typed.to_owned().into()))
+                file.unlock(&VaultSecret::Passphrase(typed.to_owned().into()))
                     .unwrap();
             }
         }

@@ -144,11 +144,11 @@ fn parse_host(host: &str) -> Option<String> {
         .and_then(|host| host.strip_suffix(']'))
     {
         Some(address) => Some(address.parse::<Ipv6Addr>().ok()?.to_string()),
-        None => is_host(host).then(|| host.to_owned()),
+        None => is_host_name(host).then(|| host.to_owned()),
     }
 }
 
-fn is_host(text: &str) -> bool {
+fn is_host_name(text: &str) -> bool {
     let is_label = |label: &str| {
         (1..64).contains(&label.len())
             && label
@@ -175,12 +175,12 @@ pub fn is_address(text: &str) -> bool {
     text.len() <= ADDRESS_MAX_BYTES
         && is_local_part(local_part)
         && domain.contains('.')
-        && is_host(domain)
+        && is_host_name(domain)
 }
 
 /// Whether this can be the name of a login.
 #[must_use]
-pub fn is_user(text: &str) -> bool {
+pub fn is_user_name(text: &str) -> bool {
     (1..=ADDRESS_MAX_BYTES).contains(&text.len())
         && text.bytes().all(|byte| matches!(byte, b' '..=b'~'))
 }
@@ -218,13 +218,13 @@ mod tests {
     fn nothing_that_could_end_a_command_is_an_address_a_name_or_a_password() {
         assert!(
             is_address("ana.o'neil+x@post.example")
-                && is_user("Ana Martin")
+                && is_user_name("Ana Martin")
                 && Password::new("é \"\\").is_some()
         );
 
         for wrong in ["", "a@b.example\r\nDATA", "a\0@b.example"] {
             assert!(
-                !is_address(wrong) && !is_user(wrong) && Password::new(wrong).is_none(),
+                !is_address(wrong) && !is_user_name(wrong) && Password::new(wrong).is_none(),
                 "{wrong}"
             );
         }

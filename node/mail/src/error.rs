@@ -2,7 +2,7 @@
 
 use std::io;
 
-use crate::limits::SAID_MAX_CHARS;
+use crate::limits::REASON_MAX_CHARS;
 
 /// Why a mail server could not be used. After [`Error::Unreachable`] and [`Error::Misbehaved`] a
 /// connection is of no more use.
@@ -35,7 +35,7 @@ impl Error {
     pub(crate) fn rejected(reason: &[u8]) -> Self {
         let printable: String = reason
             .iter()
-            .take(SAID_MAX_CHARS)
+            .take(REASON_MAX_CHARS)
             .map(|&byte| {
                 if byte.is_ascii_graphic() {
                     char::from(byte)
@@ -48,7 +48,7 @@ impl Error {
     }
 
     /// The error that a failed TLS handshake means.
-    pub(crate) fn of_handshake(error: &io::Error) -> Self {
+    pub(crate) fn from_handshake(error: &io::Error) -> Self {
         match error.get_ref().and_then(|inner| inner.downcast_ref()) {
             Some(rustls::Error::InvalidMessage(_) | rustls::Error::PeerIncompatible(_)) => {
                 Self::NoTls

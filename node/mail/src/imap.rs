@@ -12,7 +12,7 @@
 
 mod connection;
 mod folder;
-mod head;
+mod summary;
 mod value;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,16 +27,16 @@ use zeroize::Zeroizing;
 
 use self::{
     connection::Connection,
-    value::{Fetched, after, number, quoted},
+    value::{FetchResponse, parse_number, quote, strip_prefix_ignore_case},
 };
 pub use self::{
     folder::{Folder, Role},
-    head::Head,
+    summary::MailSummary,
 };
 use crate::{
     Account, Error, Security,
     limits::{
-        BODY_MAX_BYTES, FOLDERS_MAX, GOODBYE_WITHIN, HEADER_MAX_BYTES, LOGIN_WITHIN,
+        BODY_MAX_BYTES, FOLDERS_MAX, HEADER_MAX_BYTES, LOGIN_TIMEOUT, LOGOUT_TIMEOUT,
         RESPONSE_MAX_BYTES, SEARCH_MAX_BYTES,
     },
     smtp::with_crlf,
@@ -44,7 +44,7 @@ use crate::{
 };
 
 /// The codes of RFC 5530 with which a server refuses a login for reasons of its own.
-const TRY_LATER: [&str; 4] = ["[UNAVAILABLE]", "[INUSE]", "[LIMIT]", "[SERVERBUG]"];
+const TRY_LATER_CODES: [&str; 4] = ["[UNAVAILABLE]", "[INUSE]", "[LIMIT]", "[SERVERBUG]"];
 
 /// A connection that is logged in.
 pub struct Imap(Connection<Box<dyn Stream>>);
@@ -55,7 +55,7 @@ impl<S: AsyncRead + AsyncWrite + Send + Sync + Unpin> Stream for S {}
 
 /// A folder as it was when it was opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Examined {
+pub struct FolderStatus {
     /// When it changes, the UIDs that were seen before mean nothing.
     pub uid_validity: u32,
     /// The UID that the next mail will have at least, if the server names it.
@@ -86,7 +86,7 @@ impl Imap {
             imap.log_in(account).await?;
             Ok(imap)
         };
-        timeout(LOGIN_WITHIN, Box::pin(connecting)).await?
+        timeout(LOGIN_TIMEOUT, Box::pin(connecting)).await?
     }
 
     /// Connects with TLS, and reads the greeting.
@@ -104,7 +104,7 @@ impl Imap {
             Box::new(tls::handshake(stream, &server.host, ca.as_deref()).await?);
         let mut connection = Connection::new(stream);
         if server.security == Security::Tls {
-            connection.greeting().await?;
+            connection.read_greeting().await?;
         }
         Ok(Self(connection))
     }
@@ -118,7 +118,7 @@ impl Imap {
             .await
             .map_err(|error| match error {
                 Error::Rejected(reason)
-                    if TRY_LATER.iter().any(|code| reason.starts_with(code)) =>
+                    if TRY_LATER_CODES.iter().any(|code| reason.starts_with(code)) =>
                 {
                     Error::Unreachable
                 }
@@ -133,12 +133,12 @@ impl Imap {
     async fn capabilities(&mut self) -> Result<Capabilities, Error> {
         let mut list = Vec::new();
         let on_response = |line: &[u8]| {
-            if let Some(names) = after(line, "CAPABILITY ") {
+            if let Some(names) = strip_prefix_ignore_case(line, "CAPABILITY ") {
                 list = names.to_vec();
             }
         };
         self.0
-            .ask("CAPABILITY", RESPONSE_MAX_BYTES, on_response)
+            .execute("CAPABILITY", RESPONSE_MAX_BYTES, on_response)
             .await?;
         Ok(Capabilities(list))
     }
@@ -154,11 +154,13 @@ impl Imap {
             let plain = Zeroizing::new(["", user, &password.0].join("\0"));
             let encoded = Zeroizing::new(BASE64.encode(plain.as_bytes()));
             self.0
-                .hand_over("AUTHENTICATE PLAIN", encoded.as_bytes())
+                .execute_with_continuation("AUTHENTICATE PLAIN", encoded.as_bytes())
                 .await
         } else if !capabilities.has("LOGINDISABLED") {
-            let command = format!("LOGIN {} {{{}}}", quoted(user), password.0.len());
-            self.0.hand_over(&command, password.0.as_bytes()).await
+            let command = format!("LOGIN {} {{{}}}", quote(user), password.0.len());
+            self.0
+                .execute_with_continuation(&command, password.0.as_bytes())
+                .await
         } else if capabilities.has("AUTH=XOAUTH2") || capabilities.has("AUTH=OAUTHBEARER") {
             Err(Error::NeedsOauth)
         } else {
@@ -167,27 +169,27 @@ impl Imap {
     }
 
     /// The folders that can hold mail, with the inbox first.
-    pub async fn folders(&mut self) -> Result<Vec<Folder>, Error> {
+    pub async fn list_folders(&mut self) -> Result<Vec<Folder>, Error> {
         let mut folders = Vec::new();
         let on_response = |line: &[u8]| {
             if folders.len() < FOLDERS_MAX {
-                folders.extend(folder::listed(line));
+                folders.extend(folder::parse_list_response(line));
             }
         };
         self.0
-            .ask(r#"LIST "" "*""#, RESPONSE_MAX_BYTES, on_response)
+            .execute(r#"LIST "" "*""#, RESPONSE_MAX_BYTES, on_response)
             .await?;
-        Ok(folder::with_roles(folders))
+        Ok(folder::complete_roles(folders))
     }
 
     /// Opens a folder for reading alone. The calls that take UIDs are about this folder.
-    pub async fn examine(&mut self, folder: &str) -> Result<Examined, Error> {
+    pub async fn examine(&mut self, folder: &str) -> Result<FolderStatus, Error> {
         match self.examine_once(folder).await {
             // NetEase opens no folder before the client has named itself (RFC 2971). Other servers
             // do not get the name.
             Err(Error::Rejected(_)) if std::mem::take(&mut self.0.may_identify) => {
                 self.0
-                    .ask(r#"ID ("name" "Allod")"#, RESPONSE_MAX_BYTES, |_| {})
+                    .execute(r#"ID ("name" "Allod")"#, RESPONSE_MAX_BYTES, |_| {})
                     .await?;
                 self.examine_once(folder).await
             }
@@ -195,34 +197,34 @@ impl Imap {
         }
     }
 
-    async fn examine_once(&mut self, folder: &str) -> Result<Examined, Error> {
+    async fn examine_once(&mut self, folder: &str) -> Result<FolderStatus, Error> {
         let mut uid_validity = None;
         let mut uid_next = None;
         let mut exists = 0;
         let on_response = |line: &[u8]| {
             let response_code = |name| {
-                let mut parts = after(line, name)?.split(|byte| *byte == b']');
-                number(parts.next()?)
+                let mut parts = strip_prefix_ignore_case(line, name)?.split(|byte| *byte == b']');
+                parse_number(parts.next()?)
             };
             uid_validity = response_code("OK [UIDVALIDITY ").or(uid_validity);
             uid_next = response_code("OK [UIDNEXT ").or(uid_next);
             if let Some(count) = line
                 .to_ascii_uppercase()
                 .strip_suffix(b" EXISTS")
-                .and_then(number)
+                .and_then(parse_number)
             {
                 exists = count;
             }
         };
 
-        let command = format!("EXAMINE {}", quoted(folder));
+        let command = format!("EXAMINE {}", quote(folder));
         self.0
-            .ask(&command, RESPONSE_MAX_BYTES, on_response)
+            .execute(&command, RESPONSE_MAX_BYTES, on_response)
             .await?;
 
         // A server without UIDVALIDITY costs only a second look at mails, since each is also known
         // by its digest.
-        Ok(Examined {
+        Ok(FolderStatus {
             uid_validity: uid_validity.unwrap_or_default(),
             uid_next,
             exists,
@@ -242,7 +244,7 @@ impl Imap {
 
     /// The summaries of up to [`crate::BATCH_MAX`] mails, in ascending order. Mails that are gone
     /// are left out.
-    pub async fn heads(&mut self, uids: &[u32]) -> Result<Vec<Head>, Error> {
+    pub async fn fetch_summaries(&mut self, uids: &[u32]) -> Result<Vec<MailSummary>, Error> {
         let mut missing: BTreeSet<u32> = uids.iter().copied().collect();
         let mut summaries = BTreeMap::new();
         // The second round is for mails whose structure the server could not tell, or we could not
@@ -255,15 +257,19 @@ impl Imap {
             let items = format!(
                 "UID INTERNALDATE RFC822.SIZE {structure}BODY.PEEK[HEADER]<0.{HEADER_MAX_BYTES}>"
             );
-            let command = format!("UID FETCH {} ({items})", ranges(&missing));
+            let command = format!("UID FETCH {} ({items})", format_uid_set(&missing));
             let on_response = |line: &[u8]| {
-                if let Some(summary) = Head::read(line)
+                if let Some(summary) = MailSummary::parse(line)
                     && missing.remove(&summary.uid)
                 {
                     summaries.insert(summary.uid, summary);
                 }
             };
-            match self.0.ask(&command, RESPONSE_MAX_BYTES, on_response).await {
+            match self
+                .0
+                .execute(&command, RESPONSE_MAX_BYTES, on_response)
+                .await
+            {
                 Err(Error::Rejected(_)) if !structure.is_empty() => {}
                 outcome => outcome?,
             }
@@ -272,34 +278,39 @@ impl Imap {
     }
 
     /// A whole mail, cut at `max_bytes`. `None` if it is gone.
-    pub async fn mail(&mut self, uid: u32, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
+    pub async fn fetch_mail(
+        &mut self,
+        uid: u32,
+        max_bytes: usize,
+    ) -> Result<Option<Vec<u8>>, Error> {
         let mut found = None;
         let max_bytes = max_bytes.min(BODY_MAX_BYTES);
         let on_response = |line: &[u8]| {
-            let fetched = Fetched::read(line).filter(|fetched| fetched.number("UID") == Some(uid));
-            if let Some(body) = fetched.as_ref().and_then(Fetched::body) {
+            let fetched =
+                FetchResponse::parse(line).filter(|fetched| fetched.number("UID") == Some(uid));
+            if let Some(body) = fetched.as_ref().and_then(FetchResponse::body) {
                 found = Some(body[..body.len().min(max_bytes)].to_vec());
             }
         };
 
         let command = format!("UID FETCH {uid} (UID BODY.PEEK[]<0.{max_bytes}>)");
         self.0
-            .ask(&command, max_bytes + RESPONSE_MAX_BYTES, on_response)
+            .execute(&command, max_bytes + RESPONSE_MAX_BYTES, on_response)
             .await?;
         Ok(found)
     }
 
     /// Leaves a copy of a sent mail in Sent, unless the provider did. Returns whether there is such
     /// a folder.
-    pub async fn keep_in_sent(&mut self, message_id: &str, mail: &[u8]) -> Result<bool, Error> {
-        let Some((sent, has_mail)) = self.look_in_sent(message_id).await? else {
+    pub async fn store_in_sent(&mut self, message_id: &str, mail: &[u8]) -> Result<bool, Error> {
+        let Some((sent, has_mail)) = self.search_sent(message_id).await? else {
             return Ok(false);
         };
 
         if !has_mail {
             let mail = with_crlf(mail);
-            let command = format!("APPEND {} (\\Seen) {{{}}}", quoted(&sent.name), mail.len());
-            self.0.hand_over(&command, &mail).await?;
+            let command = format!("APPEND {} (\\Seen) {{{}}}", quote(&sent.name), mail.len());
+            self.0.execute_with_continuation(&command, &mail).await?;
         }
         Ok(true)
     }
@@ -307,27 +318,27 @@ impl Imap {
     /// Whether Sent has a mail with this `Message-ID`.
     pub async fn is_in_sent(&mut self, message_id: &str) -> Result<bool, Error> {
         Ok(self
-            .look_in_sent(message_id)
+            .search_sent(message_id)
             .await?
             .is_some_and(|(_, has_mail)| has_mail))
     }
 
     /// Says goodbye, without waiting long for the answer.
     pub async fn logout(mut self) {
-        let logout = self.0.ask("LOGOUT", RESPONSE_MAX_BYTES, |_| {});
-        let _ = timeout(GOODBYE_WITHIN, logout).await;
+        let logout = self.0.execute("LOGOUT", RESPONSE_MAX_BYTES, |_| {});
+        let _ = timeout(LOGOUT_TIMEOUT, logout).await;
     }
 
     /// The folder Sent, if there is one, and whether it has a mail with this `Message-ID`.
-    async fn look_in_sent(&mut self, message_id: &str) -> Result<Option<(Folder, bool)>, Error> {
-        let folders = self.folders().await?;
+    async fn search_sent(&mut self, message_id: &str) -> Result<Option<(Folder, bool)>, Error> {
+        let folders = self.list_folders().await?;
         let Some(sent) = folders.into_iter().find(|folder| folder.role == Role::Sent) else {
             return Ok(None);
         };
 
         self.examine(&sent.name).await?;
         let found = self
-            .search(&format!("HEADER Message-ID {}", quoted(message_id)))
+            .search(&format!("HEADER Message-ID {}", quote(message_id)))
             .await?;
         Ok(Some((sent, !found.is_empty())))
     }
@@ -338,14 +349,14 @@ impl Imap {
         let on_response = |line: &[u8]| {
             bytes += line.len();
             if bytes <= SEARCH_MAX_BYTES
-                && let Some(found) = after(line, "SEARCH ")
+                && let Some(found) = strip_prefix_ignore_case(line, "SEARCH ")
             {
-                uids.extend(found.split(|byte| *byte == b' ').filter_map(number));
+                uids.extend(found.split(|byte| *byte == b' ').filter_map(parse_number));
             }
         };
 
         self.0
-            .ask(
+            .execute(
                 &format!("UID SEARCH {criteria}"),
                 SEARCH_MAX_BYTES,
                 on_response,
@@ -362,7 +373,7 @@ impl Imap {
 }
 
 /// Writes UIDs as a set such as `1:3,7`, since servers limit the length of a command.
-fn ranges(uids: &BTreeSet<u32>) -> String {
+fn format_uid_set(uids: &BTreeSet<u32>) -> String {
     let uids: Vec<u32> = uids.iter().copied().collect();
     let runs: Vec<String> = uids
         .chunk_by(|uid, next| uid + 1 == *next)

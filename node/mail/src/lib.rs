@@ -14,10 +14,10 @@ mod smtp;
 mod tls;
 
 pub use self::{
-    account::{Account, Password, Security, Server, Service, is_address, is_user},
+    account::{Account, Password, Security, Server, Service, is_address, is_user_name},
     error::Error,
-    imap::{Examined, Folder, Head, Imap, Role},
+    imap::{Folder, FolderStatus, Imap, MailSummary, Role},
     limits::BATCH_MAX,
     smtp::{Smtp, send},
-    tls::is_authority,
+    tls::is_certificate_bundle,
 };

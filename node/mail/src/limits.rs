@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 /// For connecting and logging in. Providers delay a refused login by several seconds.
-pub const LOGIN_WITHIN: Duration = Duration::from_secs(25);
+pub const LOGIN_TIMEOUT: Duration = Duration::from_secs(25);
 /// How long a server may stay silent in the middle of a command.
 pub const SILENCE_MAX: Duration = Duration::from_secs(90);
 /// For one whole command. The largest mail takes this long at 700 kbit/s. RFC 5321 asks for as much
 /// after `DATA`.
-pub const COMMAND_WITHIN: Duration = Duration::from_secs(600);
+pub const COMMAND_TIMEOUT: Duration = Duration::from_secs(600);
 /// For logging out, whose answer does not matter.
-pub const GOODBYE_WITHIN: Duration = Duration::from_secs(2);
+pub const LOGOUT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// How many summaries one call fetches.
 pub const BATCH_MAX: usize = 500;
@@ -35,4 +35,4 @@ pub const FOLDERS_MAX: usize = 5_000;
 /// The name of a folder.
 pub const NAME_MAX_BYTES: usize = 1_000;
 /// How much of a server's refusal is shown.
-pub const SAID_MAX_CHARS: usize = 200;
+pub const REASON_MAX_CHARS: usize = 200;

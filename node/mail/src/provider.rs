@@ -8,7 +8,7 @@
 
 use quick_xml::{Reader, events::Event};
 
-use crate::{Security, Server, Service, is_user};
+use crate::{Security, Server, Service, is_user_name};
 
 /// An autoconfig file has about 3 KiB.
 pub const AUTOCONFIG_MAX_BYTES: u64 = 64 << 10;
@@ -33,7 +33,7 @@ pub struct Settings {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Login {
+enum LoginStyle {
     Address,
     /// The part of the address before the `@`.
     Name,
@@ -41,59 +41,59 @@ enum Login {
 }
 
 /// Each provider's domains, its IMAP and SMTP servers, and how one logs in.
-const TABLE: [(&str, &str, &str, Login); 9] = [
+const PROVIDERS: [(&str, &str, &str, LoginStyle); 9] = [
     (
         "gmail.com googlemail.com",
         "imap.gmail.com",
         "smtp.gmail.com",
-        Login::AppPassword,
+        LoginStyle::AppPassword,
     ),
     (
         "icloud.com me.com mac.com",
         "imap.mail.me.com",
         "smtp.mail.me.com:587",
-        Login::AppPassword,
+        LoginStyle::AppPassword,
     ),
     (
         "yahoo.com yahoo.fr yahoo.de yahoo.co.uk ymail.com",
         "imap.mail.yahoo.com",
         "smtp.mail.yahoo.com",
-        Login::AppPassword,
+        LoginStyle::AppPassword,
     ),
     (
         "fastmail.com fastmail.fm",
         "imap.fastmail.com",
         "smtp.fastmail.com",
-        Login::AppPassword,
+        LoginStyle::AppPassword,
     ),
     (
         "orange.fr wanadoo.fr",
         "imap.orange.fr",
         "smtp.orange.fr",
-        Login::AppPassword,
+        LoginStyle::AppPassword,
     ),
     (
         "sfr.fr neuf.fr",
         "imap.sfr.fr",
         "smtp.sfr.fr",
-        Login::Address,
+        LoginStyle::Address,
     ),
-    ("free.fr", "imap.free.fr", "smtp.free.fr", Login::Name),
+    ("free.fr", "imap.free.fr", "smtp.free.fr", LoginStyle::Name),
     (
         "laposte.net",
         "imap.laposte.net",
         "smtp.laposte.net",
-        Login::Name,
+        LoginStyle::Name,
     ),
     (
         "posteo.de posteo.net",
         "posteo.de",
         "posteo.de",
-        Login::Address,
+        LoginStyle::Address,
     ),
 ];
 /// Microsoft has these names under the endings of many countries.
-const MICROSOFT: [&str; 4] = ["outlook", "hotmail", "live", "msn"];
+const MICROSOFT_BRANDS: [&str; 4] = ["outlook", "hotmail", "live", "msn"];
 const MICROSOFT_SERVERS: [&str; 3] = [
     "outlook.office365.com",
     "outlook.office.com",
@@ -102,23 +102,23 @@ const MICROSOFT_SERVERS: [&str; 3] = [
 
 /// Looks an address in lower case up in the table of providers.
 #[must_use]
-pub fn listed(address: &str) -> Option<Provider> {
+pub fn look_up(address: &str) -> Option<Provider> {
     let (local_part, domain) = address.split_once('@')?;
     let (brand, ending) = domain.split_once('.')?;
     let country = ending
         .strip_prefix("co.")
         .or_else(|| ending.strip_prefix("com."))
         .unwrap_or(ending);
-    if MICROSOFT.contains(&brand) && (ending == "com" || country.len() == 2) {
+    if MICROSOFT_BRANDS.contains(&brand) && (ending == "com" || country.len() == 2) {
         return Some(Provider::NeedsOauth);
     }
 
-    let (_, imap, smtp, login) = TABLE.iter().find(|(domains, ..)| {
+    let (_, imap, smtp, login) = PROVIDERS.iter().find(|(domains, ..)| {
         domains
             .split(' ')
             .any(|listed_domain| listed_domain == domain)
     })?;
-    let user = if *login == Login::Name {
+    let user = if *login == LoginStyle::Name {
         local_part
     } else {
         address
@@ -127,7 +127,7 @@ pub fn listed(address: &str) -> Option<Provider> {
         imap: Server::parse(imap, Service::Imap)?,
         smtp: Server::parse(smtp, Service::Smtp),
         user: user.to_owned(),
-        wants_app_password: *login == Login::AppPassword,
+        wants_app_password: *login == LoginStyle::AppPassword,
     }))
 }
 
@@ -140,9 +140,9 @@ pub fn needs_oauth(imap: &Server) -> bool {
 /// Whether this server is known to want a password that is made for one program.
 #[must_use]
 pub fn wants_app_password(imap: &Server) -> bool {
-    TABLE
+    PROVIDERS
         .iter()
-        .any(|(_, host, _, login)| *host == imap.host && *login == Login::AppPassword)
+        .any(|(_, host, _, login)| *host == imap.host && *login == LoginStyle::AppPassword)
 }
 
 /// Where to look, in this order: at the domain itself, then in Thunderbird's list. None learns the
@@ -158,16 +158,16 @@ pub fn autoconfig_urls(domain: &str) -> [String; 3] {
 
 /// One server of an autoconfig file.
 #[derive(Default)]
-struct Entry {
+struct ServerEntry {
     kind: String,
     host: String,
     port: String,
-    socket: String,
+    socket_type: String,
     user: String,
     logins: Vec<String>,
 }
 
-impl Entry {
+impl ServerEntry {
     /// `None` unless it is of this service and has TLS.
     fn server(&self, service: Service) -> Option<Server> {
         let kind = match service {
@@ -178,7 +178,7 @@ impl Entry {
             return None;
         }
 
-        let security = match self.socket.as_str() {
+        let security = match self.socket_type.as_str() {
             "SSL" => Security::Tls,
             "STARTTLS" => Security::StartTls,
             _ => return None,
@@ -195,8 +195,8 @@ impl Entry {
 /// Reads an autoconfig file. `None` if it names no IMAP server with TLS.
 #[must_use]
 pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
-    let mut entries = entries(str::from_utf8(file).ok()?, address)?;
-    entries.sort_by_key(|entry| (entry.is_oauth_only(), entry.socket != "SSL"));
+    let mut entries = parse_servers(str::from_utf8(file).ok()?, address)?;
+    entries.sort_by_key(|entry| (entry.is_oauth_only(), entry.socket_type != "SSL"));
     let best = |service| {
         entries
             .iter()
@@ -208,7 +208,7 @@ pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
         return Some(Provider::NeedsOauth);
     }
 
-    let user = if is_user(&entry.user) {
+    let user = if is_user_name(&entry.user) {
         &entry.user
     } else {
         address
@@ -223,11 +223,11 @@ pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
 }
 
 /// The servers of an autoconfig file, with its placeholders filled in from `address`.
-fn entries(xml: &str, address: &str) -> Option<Vec<Entry>> {
+fn parse_servers(xml: &str, address: &str) -> Option<Vec<ServerEntry>> {
     let (local_part, domain) = address.split_once('@')?;
     let mut reader = Reader::from_str(xml);
     let mut entries = Vec::new();
-    let mut entry = Entry::default();
+    let mut entry = ServerEntry::default();
     let mut text = String::new();
 
     loop {
@@ -239,9 +239,9 @@ fn entries(xml: &str, address: &str) -> Option<Vec<Entry>> {
                         .try_get_attribute("type")
                         .ok()?
                         .map(|kind| kind.value.into_owned());
-                    entry = Entry {
+                    entry = ServerEntry {
                         kind: kind.unwrap_or_default(),
-                        ..Entry::default()
+                        ..ServerEntry::default()
                     };
                 }
             }
@@ -253,7 +253,7 @@ fn entries(xml: &str, address: &str) -> Option<Vec<Entry>> {
                 match tag.name().as_ref() {
                     "hostname" => entry.host = value,
                     "port" => entry.port = value,
-                    "socketType" => entry.socket = value,
+                    "socketType" => entry.socket_type = value,
                     "username" => {
                         entry.user = value
                             .replace("%EMAILLOCALPART%", local_part)
@@ -291,12 +291,12 @@ mod tests {
     #[test]
     fn the_table_knows_whole_domains_only() {
         assert_eq!(
-            said(listed("ana@free.fr")),
+            said(look_up("ana@free.fr")),
             "ana imaps://imap.free.fr:993 smtps://smtp.free.fr:465"
         );
 
         for address in ["a@hotmail.fr", "a@outlook.com", "a@live.co.uk"] {
-            assert_eq!(listed(address), Some(Provider::NeedsOauth));
+            assert_eq!(look_up(address), Some(Provider::NeedsOauth));
         }
 
         for address in [
@@ -305,7 +305,7 @@ mod tests {
             "a@live.example",
             "a@outlook.shop.fr",
         ] {
-            assert_eq!(listed(address), None);
+            assert_eq!(look_up(address), None);
         }
     }
 

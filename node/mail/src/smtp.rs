@@ -21,11 +21,11 @@ use tokio::time::timeout;
 
 use crate::{
     Account, Error, is_address,
-    limits::{COMMAND_WITHIN, GOODBYE_WITHIN, LOGIN_WITHIN, SILENCE_MAX},
+    limits::{COMMAND_TIMEOUT, LOGIN_TIMEOUT, LOGOUT_TIMEOUT, SILENCE_MAX},
 };
 
 /// Recipients can read this name, so it is not the computer's.
-const HELLO: ClientId = ClientId::Ipv4(Ipv4Addr::LOCALHOST);
+const CLIENT_ID: ClientId = ClientId::Ipv4(Ipv4Addr::LOCALHOST);
 const MECHANISMS: [Mechanism; 2] = [Mechanism::Plain, Mechanism::Login];
 
 /// A connection that is logged in.
@@ -46,7 +46,7 @@ impl Smtp {
     /// If the account has no SMTP server, or that is unreachable or untrusted, or refuses the
     /// login.
     pub async fn connect(account: &Account) -> Result<Self, Error> {
-        let connection = timeout(LOGIN_WITHIN, Box::pin(log_in(account))).await??;
+        let connection = timeout(LOGIN_TIMEOUT, Box::pin(log_in(account))).await??;
         Ok(Self {
             connection,
             from: account.address.clone(),
@@ -56,13 +56,13 @@ impl Smtp {
     /// Sends a whole message. After any error but [`Error::OutcomeUnknown`], it was surely not
     /// sent.
     pub async fn send(mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
-        timeout(SILENCE_MAX, self.announce(to, mail)).await??;
+        timeout(SILENCE_MAX, self.send_envelope(to, mail)).await??;
 
         let content = with_crlf(mail);
-        let sending = timeout(COMMAND_WITHIN, self.connection.message(&content));
+        let sending = timeout(COMMAND_TIMEOUT, self.connection.message(&content));
         let outcome = match sending.await {
             Ok(Ok(answer)) if answer.has_code(250) => Ok(()),
-            Ok(Err(error)) if error.status().is_some() => Err(refusal(&error)),
+            Ok(Err(error)) if error.status().is_some() => Err(command_error(&error)),
             _ => return Err(Error::OutcomeUnknown),
         };
         self.quit().await;
@@ -71,11 +71,11 @@ impl Smtp {
 
     /// Says goodbye, without waiting long for the answer.
     pub async fn quit(mut self) {
-        let _ = timeout(GOODBYE_WITHIN, self.connection.quit()).await;
+        let _ = timeout(LOGOUT_TIMEOUT, self.connection.quit()).await;
     }
 
     /// Sends `MAIL`, `RCPT` and `DATA`, after which the server expects the mail.
-    async fn announce(&mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
+    async fn send_envelope(&mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
         let address = |text: &str| match text.parse::<Address>() {
             Ok(address) if is_address(text) => Ok(address),
             _ => Err(Error::rejected(b"501 bad address")),
@@ -96,15 +96,15 @@ impl Smtp {
         connection
             .command(Mail::new(Some(from), options))
             .await
-            .map_err(|error| refusal(&error))?;
+            .map_err(|error| command_error(&error))?;
         connection
             .command(Rcpt::new(to, Vec::new()))
             .await
-            .map_err(|error| refusal(&error))?;
+            .map_err(|error| command_error(&error))?;
         let answer = connection
             .command(Data)
             .await
-            .map_err(|error| refusal(&error))?;
+            .map_err(|error| command_error(&error))?;
 
         // After any other answer, the server would take the mail's lines for commands.
         if answer.has_code(354) {
@@ -118,8 +118,8 @@ impl Smtp {
 async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
     let server = account.smtp.as_ref().ok_or(Error::Unreachable)?;
     let transport = Box::new(transport::open(server, account.ca.as_deref()).await?);
-    let connecting = AsyncSmtpConnection::connect_with_transport(transport, &HELLO);
-    let mut connection = connecting.await.map_err(|error| breakdown(&error))?;
+    let connecting = AsyncSmtpConnection::connect_with_transport(transport, &CLIENT_ID);
+    let mut connection = connecting.await.map_err(|error| connection_error(&error))?;
 
     let server_info = connection.server_info();
     if server_info.get_auth_mechanism(&MECHANISMS).is_none() {
@@ -135,23 +135,23 @@ async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
     match connection.auth(&MECHANISMS, &credentials).await {
         Ok(_) => Ok(connection),
         Err(error) if error.is_permanent() => Err(Error::LoginRefused),
-        Err(error) => Err(breakdown(&error)),
+        Err(error) => Err(connection_error(&error)),
     }
 }
 
 /// The error for a command that failed, with the server's reason if it gave one.
-fn refusal(error: &smtp::Error) -> Error {
+fn command_error(error: &smtp::Error) -> Error {
     let Some(code) = error.status() else {
-        return breakdown(error);
+        return connection_error(error);
     };
     let reason = error.source().map(ToString::to_string).unwrap_or_default();
     Error::rejected(format!("{code} {reason}").as_bytes())
 }
 
-fn breakdown(error: &smtp::Error) -> Error {
+fn connection_error(error: &smtp::Error) -> Error {
     let mut causes = std::iter::successors(error.source(), |cause| (*cause).source());
     match causes.find_map(|cause| cause.downcast_ref::<io::Error>()) {
-        Some(cause) => Error::of_handshake(cause),
+        Some(cause) => Error::from_handshake(cause),
         None if error.is_response() => Error::Misbehaved,
         None => Error::Unreachable,
     }
@@ -203,7 +203,7 @@ mod tests {
             let connecting = AsyncSmtpConnection::connect_tokio1(
                 listener.local_addr()?,
                 None,
-                &HELLO,
+                &CLIENT_ID,
                 None,
                 None,
             );

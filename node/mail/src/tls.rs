@@ -21,11 +21,11 @@ use crate::Error;
 
 /// Whether this text holds certificates in PEM, and no key.
 #[must_use]
-pub fn is_authority(pem: &str) -> bool {
-    roots(pem).is_some() && !pem.contains("PRIVATE KEY")
+pub fn is_certificate_bundle(pem: &str) -> bool {
+    parse_roots(pem).is_some() && !pem.contains("PRIVATE KEY")
 }
 
-fn roots(pem: &str) -> Option<RootCertStore> {
+fn parse_roots(pem: &str) -> Option<RootCertStore> {
     let mut roots = RootCertStore::empty();
     for certificate in CertificateDer::pem_slice_iter(pem.as_bytes()) {
         roots.add(certificate.ok()?).ok()?;
@@ -47,7 +47,7 @@ pub async fn handshake(
         .map_err(|_| Error::NoTls)?;
     let builder = match ca {
         Some(pem) => {
-            let verifier = OwnTrust::from_pem(pem, provider).ok_or(Error::Untrusted)?;
+            let verifier = AccountVerifier::from_pem(pem, provider).ok_or(Error::Untrusted)?;
             builder
                 .dangerous()
                 .with_custom_certificate_verifier(Arc::new(verifier))
@@ -62,7 +62,7 @@ pub async fn handshake(
     connector
         .connect(name, stream)
         .await
-        .map_err(|error| Error::of_handshake(&error))
+        .map_err(|error| Error::from_handshake(&error))
 }
 
 /// Trusts what the account's own authorities signed, and a server that presents one of those very
@@ -71,26 +71,26 @@ pub async fn handshake(
 /// Proton Bridge signs its own certificate and marks it as an authority, which a chain may not
 /// begin with.
 #[derive(Debug)]
-struct OwnTrust {
+struct AccountVerifier {
     chains: Arc<WebPkiServerVerifier>,
-    named: Vec<CertificateDer<'static>>,
+    pinned: Vec<CertificateDer<'static>>,
 }
 
-impl OwnTrust {
+impl AccountVerifier {
     fn from_pem(pem: &str, provider: Arc<CryptoProvider>) -> Option<Self> {
-        let roots = Arc::new(roots(pem)?);
+        let roots = Arc::new(parse_roots(pem)?);
         Some(Self {
             chains: WebPkiServerVerifier::builder_with_provider(roots, provider)
                 .build()
                 .ok()?,
-            named: CertificateDer::pem_slice_iter(pem.as_bytes())
+            pinned: CertificateDer::pem_slice_iter(pem.as_bytes())
                 .flatten()
                 .collect(),
         })
     }
 }
 
-impl ServerCertVerifier for OwnTrust {
+impl ServerCertVerifier for AccountVerifier {
     fn verify_server_cert(
         &self,
         presented: &CertificateDer<'_>,
@@ -105,7 +105,7 @@ impl ServerCertVerifier for OwnTrust {
         {
             // An expired certificate fails earlier, with an error of its own.
             Err(rustls::Error::InvalidCertificate(rustls::CertificateError::Other(_)))
-                if self.named.contains(presented) =>
+                if self.pinned.contains(presented) =>
             {
                 verify_server_name(&ParsedCertificate::try_from(presented)?, name)?;
                 Ok(ServerCertVerified::assertion())

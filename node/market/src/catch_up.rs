@@ -56,7 +56,7 @@ impl Coded for NoticePage {
 impl NoticePage {
     /// Decodes a page that is within its limits.
     #[must_use]
-    pub fn read(bytes: &[u8]) -> Option<Self> {
+    pub fn decode_checked(bytes: &[u8]) -> Option<Self> {
         let page = Self::decode(bytes).ok()?;
         let is_within_limits =
             page.notices.len() <= NOTICES_A_PAGE && page.next.len() <= CURSOR_MAX_BYTES;

@@ -24,7 +24,7 @@ pub struct Config {
     /// Multiplies the limits that a busy shop reaches, for every caller. It is 1 at an ordinary
     /// market.
     pub scale: u32,
-    pub carried: Carried,
+    pub carried: BoardFilter,
     /// Where it listens for linked markets, as `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
     pub gossip: Option<String>,
     /// Where it serves `GET /metrics`, over plain HTTP and without a key.
@@ -40,13 +40,13 @@ impl Config {
 
 /// The boards that a market carries. An empty list means all.
 #[derive(Clone, Debug, Default)]
-pub struct Carried {
+pub struct BoardFilter {
     pub countries: Vec<Area>,
     pub categories: Vec<Category>,
 }
 
-impl Carried {
-    pub(crate) fn has(&self, board: &Board) -> bool {
+impl BoardFilter {
+    pub(crate) fn includes(&self, board: &Board) -> bool {
         let has_country = self.countries.is_empty() || self.countries.contains(&board.country);
         let has_category = self.categories.is_empty() || self.categories.contains(&board.category);
         has_country && has_category

@@ -3,10 +3,12 @@
 use std::{hash::Hash, sync::Arc};
 
 use allod_core::domain_file;
-use allod_protocol::peer::domain::{Claim, Found};
+use allod_protocol::peer::domain::{CheckResult, DomainClaim};
 use futures::future::BoxFuture;
 
-use crate::{config::Config, lookups::Lookups, outside::Outside, refusal::Answer, store::Store};
+use crate::{
+    config::Config, lookups::Lookups, outside::Outside, refusal::RequestResult, store::Store,
+};
 
 /// The settings, the outside world and the database of a running market.
 pub(crate) struct Context {
@@ -16,20 +18,20 @@ pub(crate) struct Context {
 }
 
 /// The keys in sellers' files, by domain.
-pub(crate) type Proofs = Lookups<String, Option<Arc<[String]>>>;
+pub(crate) type DomainKeyLookups = Lookups<String, Option<Arc<[String]>>>;
 
 impl Context {
     /// Asks a seller's domain about its key, on behalf of `asker`. A yes is in the database before
     /// it is returned.
-    pub(crate) fn prove(
+    pub(crate) fn verify_claim(
         &self,
-        proofs: &Proofs,
-        claim: &Claim,
+        proofs: &DomainKeyLookups,
+        claim: &DomainClaim,
         asker: impl Hash,
-    ) -> Answer<BoxFuture<'static, Found>> {
+    ) -> RequestResult<BoxFuture<'static, CheckResult>> {
         let outside = Arc::clone(&self.outside);
         let domain = claim.domain.clone();
-        let fetch = async move { outside.keys(domain).await.map(Arc::from) };
+        let fetch = async move { outside.fetch_domain_keys(domain).await.map(Arc::from) };
         let keys = proofs.start(
             (claim.domain.clone(), &claim.domain),
             asker,
@@ -40,11 +42,11 @@ impl Context {
         let claim = claim.clone();
 
         Ok(Box::pin(async move {
-            let found = domain_file::found(keys.await.flatten().as_deref(), &claim.key);
-            if found == Found::Named {
-                let saving = store.change(move |ledger| ledger.note_proof(&claim, found));
+            let found = domain_file::find_key(keys.await.flatten().as_deref(), &claim.key);
+            if found == CheckResult::Named {
+                let saving = store.write(move |ledger| ledger.record_proof(&claim, found));
                 if saving.await.is_err() {
-                    return Found::NoAnswer;
+                    return CheckResult::NoAnswer;
                 }
             }
             found

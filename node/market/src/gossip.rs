@@ -27,16 +27,16 @@ use tokio::{
 
 use self::{
     driver::{Command, Driver},
-    intake::Seen,
-    link::Link,
-    swarm::{Behaviour, Topics, multiaddr_of, socket_of},
+    intake::SeenNotices,
+    link::LinkTask,
+    swarm::{Behaviour, Topics, parse_tcp_multiaddr, tcp_multiaddr},
 };
 use crate::{
     config::Config,
     context::Context,
     limits::{GOSSIP_WAITING, NOTICE_PACE, ROWS_A_PAGE},
     operator::{GOSSIP_LOCK, MarketError},
-    refusal::{Answer, Refusal},
+    refusal::{Refusal, RequestResult},
     store::Ledger,
 };
 
@@ -51,7 +51,7 @@ pub(crate) struct Gossip {
     topics: Topics,
     news: Arc<Notify>,
     /// The boards that have notices, and the position up to which all is old.
-    held: (Vec<String>, i64),
+    initial_boards: (Vec<String>, i64),
     lock: std::fs::File,
     pub(crate) about: json::Gossip,
 }
@@ -68,25 +68,25 @@ impl Gossip {
             address: address.to_owned(),
             error,
         };
-        let socket =
-            socket_of(address).ok_or_else(|| MarketError::BadGossip(address.to_owned()))?;
+        let socket = parse_tcp_multiaddr(address)
+            .ok_or_else(|| MarketError::BadGossip(address.to_owned()))?;
 
         // libp2p would share a port that is taken. This also chooses one, if the port is 0.
         let free_socket = TcpListener::bind(socket)
             .and_then(|listener| listener.local_addr())
             .map_err(failed)?;
-        let listen = multiaddr_of(free_socket);
+        let listen = tcp_multiaddr(free_socket);
 
         let topics = Topics::default();
         let swarm_failed = |why: String| failed(io::Error::other(why));
-        let mut swarm = swarm::swarm(&ledger.key, topics.clone())
+        let mut swarm = swarm::build_swarm(&ledger.key, topics.clone())
             .map_err(|error| swarm_failed(error.to_string()))?;
         swarm
             .listen_on(listen.clone())
             .map_err(|error| swarm_failed(error.to_string()))?;
 
         ledger.begin()?;
-        let held = ledger.start_links(&config.carried)?;
+        let held = ledger.reset_links(&config.carried)?;
         ledger.commit()?;
 
         let path = config.home.join(GOSSIP_LOCK);
@@ -103,7 +103,7 @@ impl Gossip {
             swarm,
             topics,
             news: Arc::clone(&ledger.news),
-            held,
+            initial_boards: held,
             lock,
             about,
         })
@@ -113,26 +113,25 @@ impl Gossip {
     pub(crate) fn spawn(self, context: &Arc<Context>, tasks: &mut JoinSet<()>) {
         let (driver, commands) = mpsc::channel(GOSSIP_WAITING);
         tasks.spawn(Driver::new(self.swarm, self.topics, Arc::clone(context)).run(commands));
-        let following = follow(Arc::clone(context), driver.clone());
+        let following = supervise_links(Arc::clone(context), driver.clone());
         let announcing = Arc::clone(context);
         tasks.spawn(async move {
             let _lock = self.lock;
             tokio::select! {
                 () = following => {}
-                _ = announce(&announcing, &driver, &self.news, self.held) => {}
+                _ = announce_notices(&announcing, &driver, &self.news, self.initial_boards) => {}
             }
         });
     }
 }
 
 /// Keeps one task for each link that the operator has named. Returns if one panics.
-async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
+async fn supervise_links(context: Arc<Context>, driver: mpsc::Sender<Command>) {
     let mut tasks = JoinSet::new();
     let mut running = HashMap::new();
-    let seen = Arc::<Seen>::default();
+    let seen = Arc::<SeenNotices>::default();
     loop {
-        if let Ok((configured, added)) = context.store.change(|ledger| ledger.follow_links()).await
-        {
+        if let Ok((configured, added)) = context.store.write(|ledger| ledger.poll_links()).await {
             running.retain(|url, task: &mut tokio::task::AbortHandle| {
                 let is_unchanged = configured.contains(url) && !added.contains(url);
                 if !is_unchanged {
@@ -143,8 +142,8 @@ async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
 
             for url in added {
                 // A ban may have been lifted, and then what it removed must be taken again.
-                seen.forget();
-                let link = Link::new(
+                seen.clear();
+                let link = LinkTask::new(
                     Arc::clone(&context),
                     url.clone(),
                     driver.clone(),
@@ -164,12 +163,12 @@ async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
 }
 
 /// Subscribes to each board that gets a notice, publishes our own notices, and reports news.
-async fn announce(
+async fn announce_notices(
     context: &Context,
     driver: &mpsc::Sender<Command>,
     news: &Notify,
     (boards, mut after): (Vec<String>, i64),
-) -> Answer<()> {
+) -> RequestResult<()> {
     let send =
         |command| async move { driver.send(command).await.map_err(|_| Refusal::Fault(None)) };
     for board in boards {
@@ -180,7 +179,7 @@ async fn announce(
         news.notified().await;
         let stored = context
             .store
-            .look(move |ledger| ledger.stored_after(after))
+            .read(move |ledger| ledger.notices_after(after))
             .await
             .unwrap_or_default();
         if stored.len() == ROWS_A_PAGE {

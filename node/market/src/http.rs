@@ -12,7 +12,7 @@ use allod_core::{
     computer::proxy,
     computer::tls,
     log_limiter::LogLimiter,
-    market::json::{About, Refused, WAIT_MAX_S},
+    market::json::{MarketInfo, RefusalBody, WAIT_MAX_S},
 };
 use axum::{
     body::{Body, Bytes},
@@ -35,10 +35,10 @@ use tokio::{
 
 use self::metrics::Counters;
 use crate::{
-    context::{Context, Proofs},
+    context::{Context, DomainKeyLookups},
     limits::{self, CLIENT_DEADLINE, HEAD_MAX_BYTES, Limit, SMALL_BODY_BYTES},
-    quota::{Address, Pool, Share, Turns},
-    refusal::{Answer, Refusal},
+    quota::{ClientAddress, Pool, ReadSlots, Share},
+    refusal::{Refusal, RequestResult},
     store::Watchers,
 };
 
@@ -51,41 +51,41 @@ const REQUEST_DEADLINE: Duration = Duration::from_secs(2 * CLIENT_DEADLINE.as_se
 pub(crate) struct Server {
     context: Arc<Context>,
     counters: Counters,
-    about: About,
+    about: MarketInfo,
     watchers: Watchers,
-    proofs: Proofs,
+    proofs: DomainKeyLookups,
     connections: Pool,
     requests: Pool,
-    waiting: Pool,
-    watched: Pool,
+    waiting_reads: Pool,
+    watched_boxes: Pool,
     bodies: Pool,
     backup_bodies: Pool,
-    turns: Turns,
+    read_slots: ReadSlots,
 }
 
 /// A body, with its share of the memory for large ones.
 #[derive(Default)]
-struct Held {
+struct MeteredBody {
     bytes: Vec<u8>,
     shares: Vec<Share>,
 }
 
-impl Held {
+impl MeteredBody {
     /// Writes an answer, which holds its share of memory until the client has taken it. Pages are
     /// written on the database's thread, so that only one at a time is without a share.
-    fn json(value: &impl Serialize, bodies: &Pool, to: Address) -> Answer<Self> {
+    fn json(value: &impl Serialize, bodies: &Pool, to: ClientAddress) -> RequestResult<Self> {
         let mut bytes = serde_json::to_vec(value).map_err(|_| Refusal::Fault(None))?;
         bytes.shrink_to_fit();
 
         let mut shares = Vec::new();
         if bytes.len() > SMALL_BODY_BYTES {
-            shares.push(bodies.take(Some(to), bytes.len())?);
+            shares.push(bodies.try_acquire(Some(to), bytes.len())?);
         }
         Ok(Self { bytes, shares })
     }
 }
 
-impl AsRef<[u8]> for Held {
+impl AsRef<[u8]> for MeteredBody {
     fn as_ref(&self) -> &[u8] {
         &self.bytes
     }
@@ -94,29 +94,29 @@ impl AsRef<[u8]> for Held {
 impl Server {
     pub(crate) fn new(
         context: Arc<Context>,
-        about: About,
+        about: MarketInfo,
         watchers: Watchers,
         connections: Limit,
     ) -> Self {
         // However few connections the system allows, waiting reads leave a third of them to other
         // requests.
         let waiting = Limit {
-            most: limits::WAITING_READS.most.min(connections.most * 2 / 3),
+            max: limits::WAITING_READS.max.min(connections.max * 2 / 3),
             ..limits::WAITING_READS
         };
         Self {
             counters: Counters::default(),
             connections: Pool::new(connections),
-            waiting: Pool::new(waiting),
-            watched: Pool::new(limits::WATCHED_BOXES.scaled(context.config.scale)),
+            waiting_reads: Pool::new(waiting),
+            watched_boxes: Pool::new(limits::WATCHED_BOXES.scaled(context.config.scale)),
             context,
             about,
             watchers,
-            proofs: Proofs::new(limits::CHECKS_A_DAY),
+            proofs: DomainKeyLookups::new(limits::CHECKS_A_DAY),
             requests: Pool::new(limits::REQUESTS),
             bodies: Pool::new(limits::BODY_BYTES),
             backup_bodies: Pool::new(limits::BACKUP_BODY_BYTES),
-            turns: Turns::new(),
+            read_slots: ReadSlots::new(),
         }
     }
 
@@ -125,8 +125,8 @@ impl Server {
         [
             &self.connections,
             &self.requests,
-            &self.waiting,
-            &self.watched,
+            &self.waiting_reads,
+            &self.watched_boxes,
             &self.bodies,
             &self.backup_bodies,
         ]
@@ -159,9 +159,9 @@ impl Server {
             } else {
                 Some(from.into())
             };
-            if let Ok(share) = self.connections.take(caller, 1) {
-                tasks.spawn(Arc::clone(&self).converse(stream, from, share));
-            } else if let Some(times) = refusal_warnings.count() {
+            if let Ok(share) = self.connections.try_acquire(caller, 1) {
+                tasks.spawn(Arc::clone(&self).serve_connection(stream, from, share));
+            } else if let Some(times) = refusal_warnings.record_occurrence() {
                 tracing::warn!(
                     times,
                     "the market has too many connections, and turned one away"
@@ -170,7 +170,7 @@ impl Server {
         }
     }
 
-    async fn converse(self: Arc<Self>, stream: TcpStream, from: IpAddr, _share: Share) {
+    async fn serve_connection(self: Arc<Self>, stream: TcpStream, from: IpAddr, _share: Share) {
         // Without it an answer is only slower.
         let _ = stream.set_nodelay(true);
         let handshake = tls::accept(self.context.config.certificate.as_deref(), stream);
@@ -181,7 +181,7 @@ impl Server {
         let request_began = Notify::new();
         let service = service_fn(|request| {
             request_began.notify_one();
-            Box::pin(async { Ok::<_, Infallible>(self.answer(request, from).await) })
+            Box::pin(async { Ok::<_, Infallible>(self.handle_request(request, from).await) })
         });
         let mut connection = pin!(
             http1::Builder::new()
@@ -206,40 +206,40 @@ impl Server {
     }
 
     /// Answers a probe at once, and routes any other request within the caller's limits.
-    async fn answer(&self, request: Request<Incoming>, from: IpAddr) -> Response<Body> {
+    async fn handle_request(&self, request: Request<Incoming>, from: IpAddr) -> Response<Body> {
         match (request.method(), request.uri().path()) {
-            (&Method::GET | &Method::HEAD, "/health") => return probed(StatusCode::OK),
+            (&Method::GET | &Method::HEAD, "/health") => return probe_response(StatusCode::OK),
             (&Method::GET | &Method::HEAD, "/ready") if self.is_ready() => {
-                return probed(StatusCode::OK);
+                return probe_response(StatusCode::OK);
             }
             (&Method::GET | &Method::HEAD, "/ready") => {
-                return probed(StatusCode::SERVICE_UNAVAILABLE);
+                return probe_response(StatusCode::SERVICE_UNAVAILABLE);
             }
             _ => {}
         }
 
         let is_proxied = self.context.config.certificate.is_none();
         let caller = if is_proxied {
-            proxy::caller(from, request.headers())
+            proxy::caller_address(from, request.headers())
         } else {
             from
         };
-        let from = Address::from(caller);
+        let from = ClientAddress::from(caller);
 
-        let outcome = match self.requests.take(Some(from), 1) {
+        let outcome = match self.requests.try_acquire(Some(from), 1) {
             Ok(share) => self.route(request, from, share).await,
             Err(refusal) => Err(refusal),
         };
         match outcome {
             Ok(body) => {
-                self.counters.served();
+                self.counters.count_served();
                 json_response(200, body)
             }
             Err(refusal) => {
-                self.counters.refused(&refusal);
-                let (status, error) = refusal.problem();
-                let body = Held {
-                    bytes: serde_json::to_vec(&Refused { error }).unwrap_or_default(),
+                self.counters.count_refused(&refusal);
+                let (status, error) = refusal.to_problem();
+                let body = MeteredBody {
+                    bytes: serde_json::to_vec(&RefusalBody { error }).unwrap_or_default(),
                     shares: Vec::new(),
                 };
                 json_response(status, body)
@@ -249,23 +249,28 @@ impl Server {
 
     /// Reads a whole body of at most `max_bytes`, in the memory that is set aside for ordinary
     /// bodies.
-    async fn receive(&self, body: Incoming, max_bytes: usize, from: Address) -> Answer<Held> {
-        Self::receive_in(&self.bodies, body, max_bytes, from).await
+    async fn receive_body(
+        &self,
+        body: Incoming,
+        max_bytes: usize,
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
+        Self::receive_body_in(&self.bodies, body, max_bytes, from).await
     }
 
     /// Reads a whole body. Memory is granted as the bytes come, so that announcing a large body
     /// holds none.
-    async fn receive_in(
+    async fn receive_body_in(
         bodies: &Pool,
         body: Incoming,
         max_bytes: usize,
-        from: Address,
-    ) -> Answer<Held> {
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
         if body.size_hint().lower() > max_bytes as u64 {
             return Err(Refusal::TooLarge);
         }
 
-        let mut received = Held::default();
+        let mut received = MeteredBody::default();
         let mut chunks = Body::new(body).into_data_stream();
         let reading = async {
             while let Some(chunk) = chunks.next().await {
@@ -277,9 +282,9 @@ impl Server {
 
                 if size > SMALL_BODY_BYTES.max(received.bytes.capacity()) {
                     let capacity = (2 * size).min(max_bytes);
-                    received
-                        .shares
-                        .push(bodies.take(Some(from), capacity - received.bytes.capacity())?);
+                    received.shares.push(
+                        bodies.try_acquire(Some(from), capacity - received.bytes.capacity())?,
+                    );
                     received
                         .bytes
                         .reserve_exact(capacity - received.bytes.len());
@@ -294,12 +299,12 @@ impl Server {
             .map_err(|_| Refusal::Malformed("The body came too slowly."))?
     }
 
-    fn json(&self, value: &impl Serialize, to: Address) -> Answer<Held> {
-        Held::json(value, &self.bodies, to)
+    fn json_body(&self, value: &impl Serialize, to: ClientAddress) -> RequestResult<MeteredBody> {
+        MeteredBody::json(value, &self.bodies, to)
     }
 }
 
-fn json_response(status: u16, body: Held) -> Response<Body> {
+fn json_response(status: u16, body: MeteredBody) -> Response<Body> {
     // No route uses cookies, so every site's scripts may call all of them.
     let headers = [
         (header::CONTENT_TYPE, "application/json"),
@@ -328,7 +333,7 @@ fn json_response(status: u16, body: Held) -> Response<Body> {
 }
 
 /// The answer to a probe, which counts against no limit of real requests.
-fn probed(status: StatusCode) -> Response<Body> {
+fn probe_response(status: StatusCode) -> Response<Body> {
     let mut response = Response::default();
     *response.status_mut() = status;
 

@@ -26,7 +26,7 @@ mod store;
 #[cfg(test)]
 mod tests;
 
-pub use config::{Carried, Config};
+pub use config::{BoardFilter, Config};
 pub use market::Market;
 pub use operator::{Ban, Link, LinkState, MarketError, Operator};
 pub use outside::{Internet, Outside};

@@ -15,7 +15,7 @@ pub struct Limit {
     /// The name in refusals, in `GET /v1/market` and in the metrics.
     pub name: &'static str,
     /// The largest amount that is allowed.
-    pub most: u64,
+    pub max: u64,
 }
 
 impl Limit {
@@ -23,7 +23,7 @@ impl Limit {
     pub(crate) fn scaled(self, scale: u32) -> Self {
         if SCALED.contains(&self) {
             Self {
-                most: self.most * u64::from(scale),
+                max: self.max * u64::from(scale),
                 ..self
             }
         } else {
@@ -46,7 +46,7 @@ const SCALED: [Limit; 7] = [
 
 macro_rules! listed {
     ($($(#[$doc:meta])* $constant:ident: $name:literal = $most:expr;)+) => {
-        $($(#[$doc])* pub const $constant: Limit = Limit { name: $name, most: $most };)+
+        $($(#[$doc])* pub const $constant: Limit = Limit { name: $name, max: $most };)+
         /// All of them, as they are unless the operator scales them.
         pub const LISTED: &[Limit] = &[$($constant),+];
     };
@@ -91,7 +91,7 @@ listed! {
     /// The names of one registered domain on one board, with those that are withdrawn and still
     /// remembered.
     NAMES_A_BOARD: "names_a_board" = 1_000;
-    /// The offers of one name on one board that have ended within [`GONE_KEPT`].
+    /// The offers of one name on one board that have ended within [`GONE_LISTED_FOR`].
     VERSIONS_A_NAME: "versions_a_name" = 100;
     /// The quotes of one registered domain for one wish.
     QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
@@ -187,7 +187,7 @@ pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
 pub const BOX_UNREAD_DAYS: i64 = 90;
 /// A board tells for this long that an item is gone. A reader that was last up to date before
 /// yesterday starts over.
-pub const GONE_KEPT: Duration = Duration::from_secs(2 * 86_400);
+pub const GONE_LISTED_FOR: Duration = Duration::from_secs(2 * 86_400);
 /// How far another computer's clock may be ahead.
 pub const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
 /// The longest round. A longer one would hold up the database while it is released.
@@ -205,7 +205,7 @@ pub const KEYS_MAX: usize = 100_000;
 /// Open connections. A few more than requests, so that a refusal can be sent.
 pub const CONNECTIONS: Limit = Limit {
     name: "connections",
-    most: REQUESTS.most + WAITING_READS.most + 512,
+    max: REQUESTS.max + WAITING_READS.max + 512,
 };
 /// The connections to the port of the metrics.
 pub const SCRAPES_AT_ONCE: usize = 8;
@@ -236,7 +236,7 @@ pub const ORIGINS_A_DOMAIN: u64 = 4;
 /// of origins' keys.
 pub const LINK_CHECKS_A_DAY: Limit = Limit {
     name: "link_checks_a_day",
-    most: 2_000,
+    max: 2_000,
 };
 /// How long a link's notices wait for those fetches, before they are put off.
 pub const LINK_CHECK_WAIT: Duration = Duration::from_secs(2);
@@ -253,7 +253,7 @@ pub const GOSSIP_WAITING: usize = 256;
 /// A link that gossips more than this in ten seconds is cut off.
 pub const GOSSIP_FLOOD: Limit = Limit {
     name: "gossip_flood",
-    most: 50_000,
+    max: 50_000,
 };
 /// An honest market sends no invalid notice. One that has sent this many is cut off.
 pub const INVALID_MAX: usize = 10;

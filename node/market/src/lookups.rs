@@ -12,8 +12,8 @@ use futures::future::{BoxFuture, FutureExt, Shared};
 use crate::{
     limits::{CHECKS_A_MINUTE, CHECKS_AT_ONCE, DAY, LOOKUP_REUSED, Limit},
     quota::{Pool, Quota},
-    refusal::Answer,
-    store::registered,
+    refusal::RequestResult,
+    store::registered_name,
 };
 
 /// A result that may still be on its way. `None` if its task was stopped.
@@ -48,18 +48,18 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
         asker: impl Hash,
         now: Timestamp,
         fetch: impl Future<Output = V> + Send + 'static,
-    ) -> Answer<Lookup<V>> {
+    ) -> RequestResult<Lookup<V>> {
         let mut tables = locked(&self.0);
         let is_recent = |at: &Timestamp| *at <= now && now.since(*at) < LOOKUP_REUSED;
         if let Some((_, lookup)) = tables.recent.get(&key).filter(|(at, _)| is_recent(at)) {
             return Ok(lookup.clone());
         }
 
-        let running = tables.running.take(None, 1)?;
+        let running = tables.running.try_acquire(None, 1)?;
         // A refused fetch counts for neither, and invented hosts below a domain do not use up the
         // domain's own.
         tables.by_asker.check(&asker, 1, now)?;
-        let domain = registered(host);
+        let domain = registered_name(host);
         tables.by_domain.charge((domain, domain == host), 1, now)?;
         tables.by_asker.add(&asker, 1, now);
 

@@ -2,12 +2,12 @@
 
 use std::{io, net::SocketAddr, sync::Arc, thread::JoinHandle, time::Duration};
 
-use allod_core::{domain_file, market::json::About};
+use allod_core::{domain_file, market::json::MarketInfo};
 use allod_platform::{
     home::{self, Home, WithPath},
     process,
 };
-use allod_protocol::peer::domain::Claim;
+use allod_protocol::peer::domain::DomainClaim;
 use tokio::{
     net::{TcpListener, TcpSocket},
     task::JoinSet,
@@ -20,7 +20,7 @@ use crate::{
     gossip::Gossip,
     http::{Server, metrics},
     limits::{self, CONNECTIONS, Limit, OTHER_FILES},
-    operator::{MarketError, open_ledger, refuse_a_nodes},
+    operator::{MarketError, open_ledger, reject_node_home},
     outside::Outside,
     store::{Ledger, Store},
 };
@@ -49,7 +49,7 @@ impl Market {
     /// After a failure nothing is left running.
     pub async fn start(config: Config, outside: Arc<dyn Outside>) -> Result<Self, MarketError> {
         let dir = &config.home;
-        refuse_a_nodes(dir)?;
+        reject_node_home(dir)?;
         home::create_directory(dir).with_path(dir)?;
         let home = Home::open(dir)?;
         let (listener, address) = open_port(config.listen)?;
@@ -67,7 +67,7 @@ impl Market {
         }
 
         ledger.size_max_bytes = config.size_max_bytes;
-        ledger.scale(config.scale);
+        ledger.set_scale(config.scale);
         // A transaction measures the size, which the metrics show before the first post too.
         ledger.begin()?;
         ledger.detect_restore()?;
@@ -79,7 +79,7 @@ impl Market {
             None => None,
         };
         let watchers = ledger.watchers.clone();
-        let about = about(&config, gossip.as_ref());
+        let about = describe_market(&config, gossip.as_ref());
 
         let (store, thread) =
             Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
@@ -98,7 +98,7 @@ impl Market {
             Arc::clone(&context),
             about,
             watchers,
-            connections(),
+            connection_limit(),
         ));
         if let Some(listener) = metrics_listener {
             tasks.spawn(metrics::serve(Arc::clone(&server), listener));
@@ -106,9 +106,9 @@ impl Market {
 
         tasks.spawn(server.serve(listener));
         let round_s = context.config.round_s();
-        tasks.spawn(every(round_s, Arc::clone(&context), release));
-        tasks.spawn(every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
-        tasks.spawn(every(SWEEP_EVERY_S, context, check_sellers_again));
+        tasks.spawn(run_every(round_s, Arc::clone(&context), release_round));
+        tasks.spawn(run_every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
+        tasks.spawn(run_every(SWEEP_EVERY_S, context, recheck_sellers));
 
         Ok(Self {
             address,
@@ -174,8 +174,8 @@ fn listen(address: SocketAddr) -> io::Result<TcpListener> {
 }
 
 /// The most connections, as far as the limit of open files allows them.
-fn connections() -> Limit {
-    let wanted = CONNECTIONS.most + OTHER_FILES;
+fn connection_limit() -> Limit {
+    let wanted = CONNECTIONS.max + OTHER_FILES;
     let files = process::allow_files(wanted).unwrap_or(wanted);
     if files < wanted {
         tracing::warn!(
@@ -186,28 +186,28 @@ fn connections() -> Limit {
     }
 
     Limit {
-        most: files.min(wanted).saturating_sub(OTHER_FILES).max(1),
+        max: files.min(wanted).saturating_sub(OTHER_FILES).max(1),
         ..CONNECTIONS
     }
 }
 
 /// The answer to `GET /v1/market`.
-fn about(config: &Config, gossip: Option<&Gossip>) -> About {
+fn describe_market(config: &Config, gossip: Option<&Gossip>) -> MarketInfo {
     let size = Limit {
         name: limits::SIZE_BYTES,
-        most: config.size_max_bytes,
+        max: config.size_max_bytes,
     };
     let backups = Limit {
         name: limits::BACKUPS_SIZE_BYTES,
-        most: config.size_max_bytes / limits::BACKUPS_SHARE,
+        max: config.size_max_bytes / limits::BACKUPS_SHARE,
     };
     let limits = limits::LISTED.iter().chain([&size, &backups]);
     let limits = limits
-        .map(|limit| (limit.name.to_owned(), limit.scaled(config.scale).most))
+        .map(|limit| (limit.name.to_owned(), limit.scaled(config.scale).max))
         .collect();
     let gossip = gossip.map(|gossip| gossip.about.clone());
 
-    About {
+    MarketInfo {
         format: 1,
         url: config.url.to_string(),
         round_s: config.round_s(),
@@ -218,7 +218,7 @@ fn about(config: &Config, gossip: Option<&Gossip>) -> About {
 
 /// Runs work whenever the clock passes a multiple of the period, so that markets with the same
 /// round release together.
-fn every<F: Future<Output = ()>>(
+fn run_every<F: Future<Output = ()>>(
     period_s: u64,
     context: Arc<Context>,
     work: impl Fn(Arc<Context>) -> F,
@@ -240,29 +240,32 @@ fn every<F: Future<Output = ()>>(
 
 /// Publishes the round's wishes and closings. The store logs a failure, and the next round makes up
 /// for it.
-async fn release(context: Arc<Context>) {
-    let _ = context.store.change(Ledger::release).await;
+async fn release_round(context: Arc<Context>) {
+    let _ = context.store.write(Ledger::release_round).await;
 }
 
 /// Removes all that has expired.
 async fn sweep(context: Arc<Context>) {
-    while context.store.change(Ledger::sweep).await == Ok(true) {}
+    while context.store.write(Ledger::remove_expired).await == Ok(true) {}
 }
 
 /// Asks the domains of some sellers whether they still name their keys.
-async fn check_sellers_again(context: Arc<Context>) {
-    let check = async |claim: Claim| {
-        let keys = context.outside.keys(claim.domain.clone()).await;
-        let found = domain_file::found(keys.as_deref(), &claim.key);
+async fn recheck_sellers(context: Arc<Context>) {
+    let check = async |claim: DomainClaim| {
+        let keys = context
+            .outside
+            .fetch_domain_keys(claim.domain.clone())
+            .await;
+        let found = domain_file::find_key(keys.as_deref(), &claim.key);
         context
             .store
-            .change(move |ledger| ledger.note_proof(&claim, found))
+            .write(move |ledger| ledger.record_proof(&claim, found))
             .await
     };
 
     let due = context
         .store
-        .change(|ledger| ledger.sellers_due(RECHECKS_AT_ONCE))
+        .write(|ledger| ledger.take_due_sellers(RECHECKS_AT_ONCE))
         .await
         .unwrap_or_default();
     futures::future::join_all(due.into_iter().map(check)).await;

@@ -9,17 +9,17 @@ use allod_protocol::{
         market::{Board, BoardKind, MarketUrl},
         time::Timestamp,
     },
-    peer::domain::Claim,
-    wire::post::{Post, Seller},
+    peer::domain::DomainClaim,
+    wire::post::{Post, SellerSignature},
 };
 use serde::{Deserialize, Serialize};
 
 use crate::{
     limits::{CLOCK_SKEW, DAY},
-    refusal::{Answer, Refusal},
+    refusal::{Refusal, RequestResult},
 };
 
-const SIGNED_AS: &str = "allod/notice/1";
+const SIGNATURE_CONTEXT: &str = "allod/notice/1";
 
 /// A message with the signature of its origin, the market where it was posted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -58,20 +58,22 @@ impl Coded for Statement {}
 impl Statement {
     /// Signs the statement with its origin's key.
     #[must_use]
-    pub fn signed(self, key: &SigningIdentity) -> Notice {
+    pub fn sign(self, key: &SigningIdentity) -> Notice {
         Notice {
-            signature: key.sign(SIGNED_AS, &self.encode()).to_vec(),
+            signature: key.sign(SIGNATURE_CONTEXT, &self.encode()).to_vec(),
             statement: self,
         }
     }
 
     /// Checks all that needs no clock, no network and no database, except the origin's signature.
-    pub(crate) fn entry(&self) -> Answer<Entry> {
+    pub(crate) fn to_entry(&self) -> RequestResult<BoardEntry> {
         let board = Board::parse(&self.board)
             .ok_or(Refusal::Malformed("There is no board of this name."))?;
         match &self.content {
-            Content::Post(bytes) => Entry::of(&read(bytes)?, Post::id(bytes), board, &self.origin),
-            Content::Closing { wish, until } if board.kind == BoardKind::Wishes => Ok(Entry {
+            Content::Post(bytes) => {
+                BoardEntry::from_post(&parse_post(bytes)?, Post::id(bytes), board, &self.origin)
+            }
+            Content::Closing { wish, until } if board.kind == BoardKind::Wishes => Ok(BoardEntry {
                 board,
                 slot: *wish,
                 id: *wish,
@@ -90,22 +92,22 @@ impl Notice {
     /// origin.
     #[must_use]
     pub fn is_valid(&self) -> bool {
-        self.checked().is_some()
+        self.verify().is_some()
     }
 
     /// Verifies the signature and the content. Returns what the notice means for its board.
-    pub(crate) fn checked(&self) -> Option<Entry> {
+    pub(crate) fn verify(&self) -> Option<BoardEntry> {
         let signature = self.signature.as_slice().try_into().ok()?;
         VerifyKey::from_bytes(self.statement.key)
-            .verify(SIGNED_AS, &self.statement.encode(), signature)
+            .verify(SIGNATURE_CONTEXT, &self.statement.encode(), signature)
             .ok()?;
-        self.statement.entry().ok()
+        self.statement.to_entry().ok()
     }
 }
 
 /// What a message means for its board.
 #[derive(Clone, Debug)]
-pub(crate) struct Entry {
+pub(crate) struct BoardEntry {
     pub(crate) board: Board,
     /// What competing messages share: a wish's id, or a hash of a seller's domain and an offer's
     /// name.
@@ -115,13 +117,18 @@ pub(crate) struct Entry {
     pub(crate) rank: i64,
     pub(crate) until: Timestamp,
     issued: Option<Timestamp>,
-    pub(crate) seller: Option<Claim>,
+    pub(crate) seller: Option<DomainClaim>,
 }
 
-impl Entry {
+impl BoardEntry {
     /// Refuses a post that does not belong on this board of this origin.
-    pub(crate) fn of(post: &Post, id: [u8; 16], board: Board, origin: &MarketUrl) -> Answer<Self> {
-        let is_board = |kind, category, area| Board::of(kind, category, area) == board;
+    pub(crate) fn from_post(
+        post: &Post,
+        id: [u8; 16],
+        board: Board,
+        origin: &MarketUrl,
+    ) -> RequestResult<Self> {
+        let is_board = |kind, category, area| Board::new(kind, category, area) == board;
         let wrong_board = Refusal::Malformed("This message is not for this board.");
         match post {
             Post::Wish(wish) => {
@@ -159,7 +166,7 @@ impl Entry {
                     rank: offer_rank(offer.issued),
                     until: offer.until,
                     issued: Some(offer.issued),
-                    seller: Some(claim(&posted.seller)),
+                    seller: Some(seller_claim(&posted.seller)),
                 })
             }
             Post::Withdrawal(withdrawal) => {
@@ -175,7 +182,7 @@ impl Entry {
                     rank: offer_rank(withdrawal.at).saturating_add(1),
                     until: withdrawal.until,
                     issued: Some(withdrawal.at),
-                    seller: Some(claim(&withdrawal.seller)),
+                    seller: Some(seller_claim(&withdrawal.seller)),
                 })
             }
             _ => Err(wrong_board),
@@ -188,7 +195,7 @@ impl Entry {
     }
 
     /// Until when something that it ends could still be valid, and so be replayed.
-    pub(crate) fn kept_until(&self) -> Timestamp {
+    pub(crate) fn retained_until(&self) -> Timestamp {
         match self.issued {
             Some(issued) => issued.after(OFFER_LIFETIME_MAX),
             None => self.until,
@@ -197,7 +204,7 @@ impl Entry {
 
     /// Refuses a time so far ahead that the message would stay too long, or outrank its seller's
     /// later ones.
-    pub(crate) fn check_not_ahead(&self, now: Timestamp) -> Answer<()> {
+    pub(crate) fn check_not_ahead(&self, now: Timestamp) -> RequestResult<()> {
         let latest = now.after(CLOCK_SKEW);
         let is_near = match self.issued {
             Some(issued) => issued <= latest,
@@ -212,7 +219,7 @@ impl Entry {
 }
 
 /// The slot that all versions of a seller's offer share.
-fn offer_slot(seller: &Seller, name: &[u8]) -> [u8; 16] {
+fn offer_slot(seller: &SellerSignature, name: &[u8]) -> [u8; 16] {
     let hash = sha256(&[b"allod/offer-slot/1", seller.domain.as_bytes(), b"/", name]);
     std::array::from_fn(|index| hash[index])
 }
@@ -224,13 +231,13 @@ fn offer_rank(issued: Timestamp) -> i64 {
         .saturating_mul(2)
 }
 
-pub(crate) fn read(bytes: &[u8]) -> Answer<Post> {
-    Post::read(bytes).map_err(|_| Refusal::Malformed("The body is not a valid post."))
+pub(crate) fn parse_post(bytes: &[u8]) -> RequestResult<Post> {
+    Post::decode(bytes).map_err(|_| Refusal::Malformed("The body is not a valid post."))
 }
 
 /// The domain and the key that a seller claims to have.
-pub(crate) fn claim(seller: &Seller) -> Claim {
-    Claim {
+pub(crate) fn seller_claim(seller: &SellerSignature) -> DomainClaim {
+    DomainClaim {
         domain: seller.domain.clone(),
         key: seller.key,
     }

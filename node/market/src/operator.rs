@@ -3,12 +3,12 @@
 use std::{path::Path, sync::Arc};
 
 use allod_platform::home::{self, HomeError};
-use allod_protocol::model::market::{IntentId, MarketUrl};
+use allod_protocol::model::market::{MarketUrl, WishId};
 
 pub use crate::store::{Ban, Link, LinkState};
 use crate::{
     outside::{Internet, Outside},
-    refusal::{Answer, Refusal},
+    refusal::{Refusal, RequestResult},
     store::{FILE, Ledger},
 };
 
@@ -18,7 +18,7 @@ pub enum MarketError {
     #[error(transparent)]
     Home(#[from] HomeError),
     #[error("the home is a person's or a company's")]
-    NodesHome,
+    NodeHome,
     #[error("no market has run from this home")]
     NoMarket,
     #[error("the home is that of the market {0}")]
@@ -59,11 +59,11 @@ impl Operator {
     /// # Errors
     /// [`MarketError::NoMarket`] if no market has ever started from this home.
     pub fn open(home: &Path) -> Result<Self, MarketError> {
-        refuse_a_nodes(home)?;
+        reject_node_home(home)?;
         if !home.join(FILE).exists() {
             return Err(MarketError::NoMarket);
         }
-        home::confirm_private(home)?;
+        home::require_private(home)?;
         open_ledger(home, None, Arc::new(Internet)).map(Self)
     }
 
@@ -72,23 +72,23 @@ impl Operator {
         if *ban == Ban::Origin(self.0.url.clone()) {
             return Err(MarketError::Itself);
         }
-        self.change(|ledger| ledger.ban(ban))
+        self.in_transaction(|ledger| ledger.ban(ban))
     }
 
     /// Ends a ban. Returns whether there was one.
-    pub fn lift(&mut self, ban: &Ban) -> Result<bool, MarketError> {
-        self.change(|ledger| ledger.lift(ban))
+    pub fn lift_ban(&mut self, ban: &Ban) -> Result<bool, MarketError> {
+        self.in_transaction(|ledger| ledger.lift_ban(ban))
     }
 
     /// Tells the owners of all boxes that messages may be lost. Returns the number of those boxes.
     pub fn restored(&mut self) -> Result<u64, MarketError> {
-        self.change(Ledger::note_restore)
+        self.in_transaction(Ledger::note_restore)
     }
 
     /// States that this copy of the database lacks nothing, so that the next start does not take it
     /// for a restore.
     pub fn moved(&mut self) -> Result<(), MarketError> {
-        self.change(Ledger::adopt_file)
+        self.in_transaction(Ledger::adopt_file)
     }
 
     /// All bans, in their written forms.
@@ -97,8 +97,8 @@ impl Operator {
     }
 
     /// The wishes on the boards whose written ids begin with this text.
-    pub fn wishes_beginning(&self, text: &str) -> Result<Vec<IntentId>, MarketError> {
-        Ok(self.0.wishes_beginning(text)?)
+    pub fn find_wishes_by_prefix(&self, text: &str) -> Result<Vec<WishId>, MarketError> {
+        Ok(self.0.find_wishes_by_prefix(text)?)
     }
 
     /// Links with another market. If it is linked already, the link is tried again at once.
@@ -110,7 +110,7 @@ impl Operator {
         if *url == self.0.url {
             return Err(MarketError::Itself);
         }
-        if self.change(|ledger| ledger.link(url))? {
+        if self.in_transaction(|ledger| ledger.add_link(url))? {
             Ok(())
         } else {
             Err(MarketError::TooManyLinks)
@@ -119,7 +119,7 @@ impl Operator {
 
     /// Ends a link, and returns whether there was one. What it brought stays until it expires.
     pub fn unlink(&mut self, url: &MarketUrl) -> Result<bool, MarketError> {
-        self.change(|ledger| ledger.unlink(url))
+        self.in_transaction(|ledger| ledger.remove_link(url))
     }
 
     /// The links, with the states that the market noted last.
@@ -136,9 +136,12 @@ impl Operator {
     }
 
     /// Runs work in a transaction of its own.
-    fn change<T>(&mut self, work: impl FnOnce(&mut Ledger) -> Answer<T>) -> Result<T, MarketError> {
+    fn in_transaction<T>(
+        &mut self,
+        work: impl FnOnce(&mut Ledger) -> RequestResult<T>,
+    ) -> Result<T, MarketError> {
         self.0.begin()?;
-        let outcome = self.0.attempt(work);
+        let outcome = self.0.with_savepoint(work);
         self.0.commit()?;
         Ok(outcome?)
     }
@@ -148,12 +151,12 @@ impl Operator {
 pub(crate) const GOSSIP_LOCK: &str = "gossip.lock";
 
 /// Fails if the directory is the home of a person's or a company's node.
-pub(crate) fn refuse_a_nodes(home: &Path) -> Result<(), MarketError> {
+pub(crate) fn reject_node_home(home: &Path) -> Result<(), MarketError> {
     let is_node_home = ["vault", home::SETTINGS_FILE, "store"]
         .iter()
         .any(|part| home.join(part).exists());
     if is_node_home {
-        Err(MarketError::NodesHome)
+        Err(MarketError::NodeHome)
     } else {
         Ok(())
     }

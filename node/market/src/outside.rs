@@ -3,7 +3,7 @@
 use allod_core::{
     computer::COMPUTER,
     domain_file,
-    market::{client::Client, json::About},
+    market::{client::MarketClient, json::MarketInfo},
 };
 use allod_protocol::model::{
     market::{MarketAccess, MarketUrl},
@@ -16,15 +16,15 @@ pub trait Outside: Send + Sync {
     /// The wall clock's time.
     fn now(&self) -> Timestamp;
 
-    /// The keys that a domain's file names, as [`domain_file::keys`] gives them.
-    fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>>;
+    /// The keys that a domain's file names, as [`domain_file::fetch_keys`] gives them.
+    fn fetch_domain_keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>>;
 
     /// Whether another market is on this machine, and so may be dialled at an address that is not
     /// public.
-    fn is_here(&self, market: &MarketUrl) -> bool;
+    fn is_local(&self, market: &MarketUrl) -> bool;
 
     /// What another market says about itself, if it answers.
-    fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>>;
+    fn fetch_about(&self, market: MarketAccess) -> BoxFuture<'static, Option<MarketInfo>>;
 }
 
 /// The wall clock, and HTTPS.
@@ -35,15 +35,15 @@ impl Outside for Internet {
         allod_formats::time_text::now()
     }
 
-    fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
-        Box::pin(async move { domain_file::keys(COMPUTER, &domain).await })
+    fn fetch_domain_keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
+        Box::pin(async move { domain_file::fetch_keys(COMPUTER, &domain).await })
     }
 
-    fn is_here(&self, market: &MarketUrl) -> bool {
+    fn is_local(&self, market: &MarketUrl) -> bool {
         matches!(market.host(), "localhost" | "127.0.0.1")
     }
 
-    fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {
-        Box::pin(async move { Client::new(COMPUTER, &market).about().await.ok() })
+    fn fetch_about(&self, market: MarketAccess) -> BoxFuture<'static, Option<MarketInfo>> {
+        Box::pin(async move { MarketClient::new(COMPUTER, &market).fetch_info().await.ok() })
     }
 }

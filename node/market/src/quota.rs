@@ -14,17 +14,17 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::{
     limits::{KEYS_MAX, Limit, NETWORK_FACTOR, NETWORK_SHARES, READS_AT_ONCE, SHARES},
-    refusal::{Answer, Refusal},
+    refusal::{Refusal, RequestResult},
 };
 
 /// Whom a limit applies to: an IPv4 address, or an IPv6 /56, which is what one home commonly gets.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Address {
+pub(crate) enum ClientAddress {
     V4(u32),
     V6(u128),
 }
 
-impl From<IpAddr> for Address {
+impl From<IpAddr> for ClientAddress {
     fn from(ip: IpAddr) -> Self {
         match ip.to_canonical() {
             IpAddr::V4(ip) => Self::V4(ip.to_bits()),
@@ -33,7 +33,7 @@ impl From<IpAddr> for Address {
     }
 }
 
-impl Address {
+impl ClientAddress {
     /// The /48 of an IPv6 address.
     pub(crate) fn network(self) -> Option<u128> {
         if let Self::V6(prefix) = self {
@@ -55,12 +55,12 @@ impl Address {
 
 /// Lets each site run a few reads at once, and makes the rest wait. Sites share a fixed number of
 /// queues, by a hash that they can't foresee.
-pub(crate) struct Turns {
+pub(crate) struct ReadSlots {
     hasher: RandomState,
     queues: Vec<Arc<Semaphore>>,
 }
 
-impl Turns {
+impl ReadSlots {
     const QUEUES: usize = 4_096;
 
     pub(crate) fn new() -> Self {
@@ -74,7 +74,7 @@ impl Turns {
     }
 
     /// Waits until this address's site may run one more read.
-    pub(crate) async fn take(&self, by: Address) -> Answer<OwnedSemaphorePermit> {
+    pub(crate) async fn acquire(&self, by: ClientAddress) -> RequestResult<OwnedSemaphorePermit> {
         let index = self.hasher.hash_one(by.site()) % Self::QUEUES as u64;
         let queue = Arc::clone(&self.queues[index as usize]);
         queue
@@ -88,7 +88,7 @@ impl Turns {
 pub(crate) struct Quota {
     limit: Limit,
     period: Duration,
-    present: u128,
+    current_period: u128,
     used: HashMap<u64, u64>,
 }
 
@@ -97,38 +97,48 @@ impl Quota {
         Self {
             limit,
             period,
-            present: 0,
+            current_period: 0,
             used: HashMap::new(),
         }
     }
 
     /// Counts the amount, unless that would pass the limit.
-    pub(crate) fn charge(&mut self, key: impl Hash, amount: u64, now: Timestamp) -> Answer<()> {
+    pub(crate) fn charge(
+        &mut self,
+        key: impl Hash,
+        amount: u64,
+        now: Timestamp,
+    ) -> RequestResult<()> {
         self.check(&key, amount, now)?;
         self.add(&key, amount, now);
         Ok(())
     }
 
     /// Refuses an amount that would pass the limit, and counts nothing.
-    pub(crate) fn check(&mut self, key: impl Hash, amount: u64, now: Timestamp) -> Answer<()> {
-        let key = self.key(key, now);
+    pub(crate) fn check(
+        &mut self,
+        key: impl Hash,
+        amount: u64,
+        now: Timestamp,
+    ) -> RequestResult<()> {
+        let key = self.counter_key(key, now);
         let used = self.used.get(&key).copied().unwrap_or_default();
-        self.limit.allows(used.saturating_add(amount))
+        self.limit.check_total(used.saturating_add(amount))
     }
 
     /// Counts the amount, whatever the limit is.
     pub(crate) fn add(&mut self, key: impl Hash, amount: u64, now: Timestamp) {
-        let key = self.key(key, now);
+        let key = self.counter_key(key, now);
         let used = self.used.entry(key).or_default();
         *used = used.saturating_add(amount);
     }
 
     /// Returns the counter's key for a caller's key, after clearing all counters if a new period
     /// has begun.
-    fn key(&mut self, key: impl Hash, now: Timestamp) -> u64 {
+    fn counter_key(&mut self, key: impl Hash, now: Timestamp) -> u64 {
         let period = u128::from(now.as_millis()) / self.period.as_millis();
-        if period != self.present {
-            self.present = period;
+        if period != self.current_period {
+            self.current_period = period;
             self.used = HashMap::new();
         }
 
@@ -151,7 +161,7 @@ impl AddressQuota {
     /// A /48 gets [`NETWORK_FACTOR`] times the limit of one address.
     pub(crate) fn new(limit: Limit, period: Duration) -> Self {
         let network_limit = Limit {
-            most: limit.most * NETWORK_FACTOR,
+            max: limit.max * NETWORK_FACTOR,
             ..limit
         };
         Self::with_network(limit, network_limit, period)
@@ -165,28 +175,38 @@ impl AddressQuota {
     }
 
     /// Counts the amount for an address and for its /48, or for neither if that would pass a limit.
-    pub(crate) fn charge(&mut self, by: Address, amount: u64, now: Timestamp) -> Answer<()> {
+    pub(crate) fn charge(
+        &mut self,
+        by: ClientAddress,
+        amount: u64,
+        now: Timestamp,
+    ) -> RequestResult<()> {
         self.charge_for(by, (), amount, now)
     }
 
     /// Refuses an amount that would pass a limit, and counts nothing.
-    pub(crate) fn check(&mut self, by: Address, amount: u64, now: Timestamp) -> Answer<()> {
+    pub(crate) fn check(
+        &mut self,
+        by: ClientAddress,
+        amount: u64,
+        now: Timestamp,
+    ) -> RequestResult<()> {
         self.check_for(by, (), amount, now)
     }
 
     /// Counts the amount, whatever the limits are.
-    pub(crate) fn add(&mut self, by: Address, amount: u64, now: Timestamp) {
+    pub(crate) fn add(&mut self, by: ClientAddress, amount: u64, now: Timestamp) {
         self.add_for(by, (), amount, now);
     }
 
     /// Like [`Self::charge`], with a count of its own for each `subject`.
     pub(crate) fn charge_for(
         &mut self,
-        by: Address,
+        by: ClientAddress,
         subject: impl Hash,
         amount: u64,
         now: Timestamp,
-    ) -> Answer<()> {
+    ) -> RequestResult<()> {
         self.check_for(by, &subject, amount, now)?;
         self.add_for(by, &subject, amount, now);
         Ok(())
@@ -195,11 +215,11 @@ impl AddressQuota {
     /// Like [`Self::check`], with a count of its own for each `subject`.
     pub(crate) fn check_for(
         &mut self,
-        by: Address,
+        by: ClientAddress,
         subject: impl Hash,
         amount: u64,
         now: Timestamp,
-    ) -> Answer<()> {
+    ) -> RequestResult<()> {
         self.addresses.check((by, &subject), amount, now)?;
         if let Some(network) = by.network() {
             self.networks.check((network, &subject), amount, now)?;
@@ -208,7 +228,13 @@ impl AddressQuota {
     }
 
     /// Like [`Self::add`], with a count of its own for each `subject`.
-    pub(crate) fn add_for(&mut self, by: Address, subject: impl Hash, amount: u64, now: Timestamp) {
+    pub(crate) fn add_for(
+        &mut self,
+        by: ClientAddress,
+        subject: impl Hash,
+        amount: u64,
+        now: Timestamp,
+    ) {
         self.addresses.add((by, &subject), amount, now);
         if let Some(network) = by.network() {
             self.networks.add((network, &subject), amount, now);
@@ -221,20 +247,20 @@ impl AddressQuota {
 #[derive(Clone)]
 pub(crate) struct Pool {
     limit: Limit,
-    taken: Arc<Mutex<Taken>>,
+    usage: Arc<Mutex<PoolUsage>>,
 }
 
 #[derive(Default)]
-struct Taken {
+struct PoolUsage {
     total: u64,
-    by_address: HashMap<Option<Address>, u64>,
+    by_address: HashMap<Option<ClientAddress>, u64>,
     by_network: HashMap<u128, u64>,
 }
 
 /// A part of a [`Pool`], which returns when this is dropped.
 pub(crate) struct Share {
-    taken: Arc<Mutex<Taken>>,
-    by: Option<Address>,
+    usage: Arc<Mutex<PoolUsage>>,
+    by: Option<ClientAddress>,
     amount: u64,
 }
 
@@ -242,26 +268,30 @@ impl Pool {
     pub(crate) fn new(limit: Limit) -> Self {
         Self {
             limit,
-            taken: Arc::default(),
+            usage: Arc::default(),
         }
     }
 
     /// Takes an amount, or refuses if the pool or the caller's part of it is used up. `None` stands
     /// for the proxy, which speaks for everybody.
-    pub(crate) fn take(&self, by: Option<Address>, amount: usize) -> Answer<Share> {
+    pub(crate) fn try_acquire(
+        &self,
+        by: Option<ClientAddress>,
+        amount: usize,
+    ) -> RequestResult<Share> {
         let amount = amount as u64;
-        let mut taken = locked(&self.taken);
+        let mut taken = locked(&self.usage);
         let address_total = taken.by_address.get(&by).copied().unwrap_or_default() + amount;
-        let is_pool_exhausted = taken.total + amount > self.limit.most;
-        let is_over_share = by.is_some() && address_total > self.limit.most / SHARES;
+        let is_pool_exhausted = taken.total + amount > self.limit.max;
+        let is_over_share = by.is_some() && address_total > self.limit.max / SHARES;
         if is_pool_exhausted || is_over_share {
             return Err(Refusal::Limit(self.limit.name));
         }
 
-        if let Some(network) = by.and_then(Address::network) {
+        if let Some(network) = by.and_then(ClientAddress::network) {
             let network_total =
                 taken.by_network.get(&network).copied().unwrap_or_default() + amount;
-            if network_total > self.limit.most / NETWORK_SHARES {
+            if network_total > self.limit.max / NETWORK_SHARES {
                 return Err(Refusal::Limit(self.limit.name));
             }
             taken.by_network.insert(network, network_total);
@@ -270,7 +300,7 @@ impl Pool {
         taken.total += amount;
         taken.by_address.insert(by, address_total);
         Ok(Share {
-            taken: Arc::clone(&self.taken),
+            usage: Arc::clone(&self.usage),
             by,
             amount,
         })
@@ -281,26 +311,26 @@ impl Pool {
     }
 
     pub(crate) fn in_use(&self) -> u64 {
-        locked(&self.taken).total
+        locked(&self.usage).total
     }
 
     pub(crate) fn is_exhausted(&self) -> bool {
-        self.in_use() >= self.limit.most
+        self.in_use() >= self.limit.max
     }
 }
 
 impl Drop for Share {
     fn drop(&mut self) {
-        let mut taken = locked(&self.taken);
+        let mut taken = locked(&self.usage);
         taken.total -= self.amount;
-        give_back(&mut taken.by_address, self.by, self.amount);
-        if let Some(network) = self.by.and_then(Address::network) {
-            give_back(&mut taken.by_network, network, self.amount);
+        release(&mut taken.by_address, self.by, self.amount);
+        if let Some(network) = self.by.and_then(ClientAddress::network) {
+            release(&mut taken.by_network, network, self.amount);
         }
     }
 }
 
-fn give_back<K: Hash + Eq>(amounts: &mut HashMap<K, u64>, by: K, amount: u64) {
+fn release<K: Hash + Eq>(amounts: &mut HashMap<K, u64>, by: K, amount: u64) {
     let remaining = amounts.remove(&by).unwrap_or_default() - amount;
     if remaining > 0 {
         amounts.insert(by, remaining);
@@ -315,8 +345,8 @@ mod tests {
 
     #[test]
     fn an_address_waits_behind_its_own_reads_and_others_do_not() {
-        let turns = Turns::new();
-        let take = |address| turns.take(Address::V4(address)).now_or_never();
+        let turns = ReadSlots::new();
+        let take = |address| turns.acquire(ClientAddress::V4(address)).now_or_never();
         let held: Vec<_> = (0..READS_AT_ONCE).map(|_| take(0).unwrap()).collect();
         assert!(take(0).is_none() && (1..10).any(|other| take(other).is_some()));
         drop(held);
@@ -325,30 +355,28 @@ mod tests {
 
     #[test]
     fn the_addresses_of_one_48_share_their_turns_a_quarter_of_a_pool_and_four_quotas() {
-        let limit = Limit {
-            name: "x",
-            most: 16,
-        };
-        let elsewhere = Address::V6(256);
+        let limit = Limit { name: "x", max: 16 };
+        let elsewhere = ClientAddress::V6(256);
 
-        let turns = Turns::new();
-        let take = |home| turns.take(Address::V6(home)).now_or_never();
+        let turns = ReadSlots::new();
+        let take = |home| turns.acquire(ClientAddress::V6(home)).now_or_never();
         let _turns = Vec::from_iter((0..READS_AT_ONCE as u128).map(|home| take(home).unwrap()));
         assert!(take(255).is_none());
 
         let pool = Pool::new(limit);
-        let shares = [0, 1].map(|home| pool.take(Some(Address::V6(home)), 2).unwrap());
+        let shares = [0, 1].map(|home| pool.try_acquire(Some(ClientAddress::V6(home)), 2).unwrap());
         assert!(
-            pool.take(Some(Address::V6(2)), 1).is_err() && pool.take(Some(elsewhere), 2).is_ok()
+            pool.try_acquire(Some(ClientAddress::V6(2)), 1).is_err()
+                && pool.try_acquire(Some(elsewhere), 2).is_ok()
         );
         drop(shares);
-        assert!(locked(&pool.taken).by_network.is_empty());
+        assert!(locked(&pool.usage).by_network.is_empty());
 
         let mut quota = AddressQuota::new(limit, Duration::from_secs(1));
         let mut charge = |by| quota.charge(by, 16, Timestamp::default());
         assert_eq!(
             (0..256)
-                .filter(|home| charge(Address::V6(*home)).is_ok())
+                .filter(|home| charge(ClientAddress::V6(*home)).is_ok())
                 .count(),
             4
         );
@@ -357,7 +385,7 @@ mod tests {
 
     #[test]
     fn a_full_tally_stops_growing_and_forgets_nobody() {
-        let mut quota = Quota::new(Limit { name: "x", most: 1 }, Duration::from_secs(1));
+        let mut quota = Quota::new(Limit { name: "x", max: 1 }, Duration::from_secs(1));
         let now = Timestamp::default();
         for key in 0..3 * KEYS_MAX {
             let _ = quota.charge(key, 1, now);
@@ -368,15 +396,15 @@ mod tests {
 
     #[test]
     fn an_address_gets_its_part_of_a_pool_and_the_proxy_all_of_it() {
-        let pool = Pool::new(Limit {
-            name: "x",
-            most: 16,
-        });
-        let one = Some(Address::V4(1));
-        let held = pool.take(one, 2).unwrap();
-        assert!(pool.take(one, 1).is_err() && pool.take(Some(Address::V4(2)), 2).is_ok());
-        assert!(pool.take(None, 15).is_err());
+        let pool = Pool::new(Limit { name: "x", max: 16 });
+        let one = Some(ClientAddress::V4(1));
+        let held = pool.try_acquire(one, 2).unwrap();
+        assert!(
+            pool.try_acquire(one, 1).is_err()
+                && pool.try_acquire(Some(ClientAddress::V4(2)), 2).is_ok()
+        );
+        assert!(pool.try_acquire(None, 15).is_err());
         drop(held);
-        assert!(pool.take(None, 16).is_ok() && locked(&pool.taken).by_address.is_empty());
+        assert!(pool.try_acquire(None, 16).is_ok() && locked(&pool.usage).by_address.is_empty());
     }
 }

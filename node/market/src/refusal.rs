@@ -1,13 +1,13 @@
 //! Why a market does not do what it is asked.
 
 use allod_core::market::json::{Problem, ProblemCode};
-use allod_protocol::peer::domain::Claim;
+use allod_protocol::peer::domain::DomainClaim;
 use rusqlite::ErrorCode;
 
 use crate::limits::{Limit, SIZE_BYTES};
 
 /// A result whose error is sent to the caller as a refusal.
-pub(crate) type Answer<T> = Result<T, Refusal>;
+pub(crate) type RequestResult<T> = Result<T, Refusal>;
 
 /// Why a request is refused. Each case has an HTTP status (`docs/PROTOCOL.md` §25).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,11 +16,11 @@ pub(crate) enum Refusal {
     /// The request lacks the box's secret.
     Forbidden,
     /// All else is in order, and this claim has not been checked or did not hold.
-    Unproven(Claim),
+    Unproven(DomainClaim),
     Banned,
     NotFound(&'static str),
     /// The wish is closed, or the offer was replaced or withdrawn.
-    Over,
+    Ended,
     /// The stored backup is not the one that the caller expects.
     OtherVersion,
     TooLarge,
@@ -34,7 +34,7 @@ impl Refusal {
     pub(crate) const FULL: Self = Self::Limit(SIZE_BYTES);
 
     /// The HTTP status and the body.
-    pub(crate) fn problem(&self) -> (u16, Problem) {
+    pub(crate) fn to_problem(&self) -> (u16, Problem) {
         let (status, code, message) = match *self {
             Self::Malformed(why) => (400, ProblemCode::Malformed, why),
             Self::Forbidden => (
@@ -53,7 +53,7 @@ impl Refusal {
                 "The market's operator has banned this.",
             ),
             Self::NotFound(why) => (404, ProblemCode::NotFound, why),
-            Self::Over => (
+            Self::Ended => (
                 409,
                 ProblemCode::Over,
                 "The wish is closed, or the offer was replaced or withdrawn.",
@@ -101,8 +101,8 @@ impl From<rusqlite::Error> for Refusal {
 
 impl Limit {
     /// Refuses a total above this limit.
-    pub(crate) fn allows(self, total: u64) -> Answer<()> {
-        if total <= self.most {
+    pub(crate) fn check_total(self, total: u64) -> RequestResult<()> {
+        if total <= self.max {
             Ok(())
         } else {
             Err(Refusal::Limit(self.name))

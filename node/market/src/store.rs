@@ -37,22 +37,22 @@ pub use self::{
     links::{Link, LinkState},
 };
 pub(crate) use self::{
-    ledger::{FILE, Ledger, Stock, registered},
+    ledger::{FILE, Ledger, StorageStats, registered_name},
     watchers::Watchers,
 };
 use crate::{
     limits::JOBS_MAX,
-    refusal::{Answer, Refusal},
+    refusal::{Refusal, RequestResult},
 };
 
 /// Sends a caller its outcome, given that of the commit.
-type Reply = Box<dyn FnOnce(Answer<()>)>;
+type Reply = Box<dyn FnOnce(RequestResult<()>)>;
 /// Runs in a transaction. Returns whether its work is kept, and its reply.
-type Change = Box<dyn FnOnce(&mut Ledger) -> (Answer<()>, Reply) + Send>;
+type WriteJob = Box<dyn FnOnce(&mut Ledger) -> (RequestResult<()>, Reply) + Send>;
 
 enum Job {
-    Look(Box<dyn FnOnce(&mut Ledger) + Send>),
-    Change(Change),
+    Read(Box<dyn FnOnce(&mut Ledger) + Send>),
+    Write(WriteJob),
     Stop,
 }
 
@@ -84,33 +84,33 @@ impl Store {
     }
 
     /// Runs work that writes nothing to the disk.
-    pub(crate) async fn look<T: Send + 'static>(
+    pub(crate) async fn read<T: Send + 'static>(
         &self,
-        work: impl FnOnce(&mut Ledger) -> Answer<T> + Send + 'static,
-    ) -> Answer<T> {
+        work: impl FnOnce(&mut Ledger) -> RequestResult<T> + Send + 'static,
+    ) -> RequestResult<T> {
         let (done, answer) = oneshot::channel();
-        let job = Job::Look(Box::new(move |ledger| {
+        let job = Job::Read(Box::new(move |ledger| {
             // Nobody waits if the caller hung up.
             let _ = done.send(work(ledger));
         }));
-        self.ask(job, answer).await
+        self.submit(job, answer).await
     }
 
     /// Runs work, and returns when it is durable. Work that is refused leaves nothing behind.
-    pub(crate) async fn change<T: Send + 'static>(
+    pub(crate) async fn write<T: Send + 'static>(
         &self,
-        work: impl FnOnce(&mut Ledger) -> Answer<T> + Send + 'static,
-    ) -> Answer<T> {
+        work: impl FnOnce(&mut Ledger) -> RequestResult<T> + Send + 'static,
+    ) -> RequestResult<T> {
         let (done, answer) = oneshot::channel();
-        let change: Change = Box::new(move |ledger| {
-            let outcome = ledger.attempt(work);
+        let change: WriteJob = Box::new(move |ledger| {
+            let outcome = ledger.with_savepoint(work);
             let status = outcome.as_ref().map(drop).map_err(Refusal::clone);
             let reply: Reply = Box::new(move |committed| {
                 let _ = done.send(committed.and(outcome));
             });
             (status, reply)
         });
-        self.ask(Job::Change(change), answer).await
+        self.submit(Job::Write(change), answer).await
     }
 
     /// Ends the thread after the work that is already waiting.
@@ -124,7 +124,11 @@ impl Store {
         self.jobs.closed().await;
     }
 
-    async fn ask<T>(&self, job: Job, answer: oneshot::Receiver<Answer<T>>) -> Answer<T> {
+    async fn submit<T>(
+        &self,
+        job: Job,
+        answer: oneshot::Receiver<RequestResult<T>>,
+    ) -> RequestResult<T> {
         self.jobs
             .send(job)
             .await
@@ -142,13 +146,13 @@ fn run(mut ledger: Ledger, mut queue: mpsc::Receiver<Job>, is_failing: &AtomicBo
         let mut changes = Vec::new();
         for job in batch.drain(..) {
             match job {
-                Job::Look(read) => read(&mut ledger),
-                Job::Change(change) => changes.push(change),
+                Job::Read(read) => read(&mut ledger),
+                Job::Write(change) => changes.push(change),
                 Job::Stop => is_stopping = true,
             }
         }
         if !changes.is_empty() {
-            commit(&mut ledger, changes, &mut log, is_failing);
+            commit_batch(&mut ledger, changes, &mut log, is_failing);
         }
     }
 
@@ -158,9 +162,9 @@ fn run(mut ledger: Ledger, mut queue: mpsc::Receiver<Job>, is_failing: &AtomicBo
 }
 
 /// Runs the changes in one transaction, and then answers their callers.
-fn commit(
+fn commit_batch(
     ledger: &mut Ledger,
-    changes: Vec<Change>,
+    changes: Vec<WriteJob>,
     log: &mut TroubleLog,
     is_failing: &AtomicBool,
 ) {
@@ -199,11 +203,11 @@ struct TroubleLog {
 impl TroubleLog {
     fn report(&mut self, refusal: &Refusal) {
         if let Refusal::Fault(why) = refusal {
-            if let Some(times) = self.faults.count() {
+            if let Some(times) = self.faults.record_occurrence() {
                 tracing::error!(?why, times, "the market's database failed");
             }
         } else if *refusal == Refusal::FULL
-            && let Some(times) = self.full.count()
+            && let Some(times) = self.full.record_occurrence()
         {
             tracing::warn!(times, "the market is full, and takes nothing new");
         }

@@ -17,8 +17,8 @@ use std::{
 };
 
 use allod_core::{
-    domain_file::key_text,
-    market::json::{About, BoardPage, Mail},
+    domain_file::format_key,
+    market::json::{BoardPage, MarketInfo, ReadResponse},
 };
 use allod_platform::locked;
 use allod_protocol::{
@@ -26,7 +26,7 @@ use allod_protocol::{
         market::{BoxSecret, MarketAccess, MarketUrl, NamedBy},
         time::Timestamp,
     },
-    peer::domain::Found,
+    peer::domain::CheckResult,
 };
 use data_encoding::HEXLOWER;
 use futures::{FutureExt, future::BoxFuture};
@@ -38,7 +38,7 @@ use tokio::{
 };
 
 use self::posts::{OFFERS, START, WISHES};
-use crate::{Carried, Config, LinkState, Market, Operator, Outside};
+use crate::{BoardFilter, Config, LinkState, Market, Operator, Outside};
 
 pub(crate) const ROUND: Duration = Duration::from_secs(600);
 
@@ -47,9 +47,9 @@ pub(crate) const ROUND: Duration = Duration::from_secs(600);
 pub(crate) struct World {
     passed: Mutex<Duration>,
     /// What a domain answers about the key that [`posts::key`] gives it, if that is not yes.
-    pub(crate) sites: Mutex<HashMap<String, Found>>,
+    pub(crate) sites: Mutex<HashMap<String, CheckResult>>,
     pub(crate) fetches: Mutex<Vec<String>>,
-    pub(crate) markets: Mutex<HashMap<MarketUrl, About>>,
+    pub(crate) markets: Mutex<HashMap<MarketUrl, MarketInfo>>,
     /// The markets that were asked as strangers, and so at a public address alone.
     pub(crate) strangers: Mutex<HashSet<String>>,
     /// The markets that count as being on another machine.
@@ -61,21 +61,21 @@ impl Outside for World {
         START.after(*locked(&self.passed))
     }
 
-    fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
+    fn fetch_domain_keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
         let keys = match locked(&self.sites).get(&domain) {
-            Some(Found::NoAnswer) => None,
-            Some(Found::NotNamed) => Some(Vec::new()),
-            _ => Some(vec![key_text(&posts::key(&domain).public().to_bytes())]),
+            Some(CheckResult::NoAnswer) => None,
+            Some(CheckResult::NotNamed) => Some(Vec::new()),
+            _ => Some(vec![format_key(&posts::key(&domain).public().to_bytes())]),
         };
         locked(&self.fetches).push(domain);
         std::future::ready(keys).boxed()
     }
 
-    fn is_here(&self, market: &MarketUrl) -> bool {
+    fn is_local(&self, market: &MarketUrl) -> bool {
         !locked(&self.far).contains(market)
     }
 
-    fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {
+    fn fetch_about(&self, market: MarketAccess) -> BoxFuture<'static, Option<MarketInfo>> {
         if market.named_by == NamedBy::Others {
             locked(&self.strangers).insert(market.url.to_string());
         }
@@ -106,7 +106,7 @@ impl World {
             round: ROUND,
             size_max_bytes: 1 << 30,
             scale: 1,
-            carried: Carried::default(),
+            carried: BoardFilter::default(),
             gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
             metrics: None,
         };
@@ -246,8 +246,11 @@ impl Stall {
         self.call(&format!("POST boards/{OFFERS}"), "", body).await
     }
 
-    async fn mail(&self, secret: &BoxSecret, after: &str, wait_s: u64) -> Mail {
-        let read = json!({ "boxes": [{ "secret": HEXLOWER.encode(secret.expose()), "after": after }], "wait_s": wait_s });
+    async fn mail(&self, secret: &BoxSecret, after: &str, wait_s: u64) -> ReadResponse {
+        let read = json!({
+            "boxes": [{ "secret": HEXLOWER.encode(secret.expose()), "after": after }],
+            "wait_s": wait_s
+        });
         serde_json::from_value(
             self.call("POST read", "", read.to_string().as_bytes())
                 .await
@@ -263,7 +266,7 @@ impl Stall {
             (
                 page.items
                     .iter()
-                    .map(|item| item.bytes().unwrap())
+                    .map(|item| item.decode_body().unwrap())
                     .collect(),
                 page.next,
             )
@@ -289,7 +292,7 @@ impl Stall {
         };
         while page.more {
             page = self.page(board, &page.next).await;
-            bodies.extend(page.items.iter().map(|item| item.bytes().unwrap()));
+            bodies.extend(page.items.iter().map(|item| item.decode_body().unwrap()));
         }
         bodies
     }

@@ -8,11 +8,11 @@ use allod_protocol::model::{
 };
 use serde_json::Value as Json;
 
-use crate::{Lang, Message, Messages, currency::around, plain};
+use crate::{Lang, Message, Messages, currency::currency_affixes, plain};
 
 /// The end of the ids of an answer's messages, such as `age-band`.
 #[must_use]
-pub fn key(answer: ComputedAnswer) -> String {
+pub fn id_suffix(answer: ComputedAnswer) -> String {
     answer
         .as_str()
         .trim_start_matches("answer/")
@@ -57,7 +57,7 @@ pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {
 /// shown as it is.
 #[must_use]
 pub fn json_value(lang: Lang, answer: ComputedAnswer, value: &Json) -> String {
-    if let Some(message) = sentence(lang, answer, value) {
+    if let Some(message) = value_message(lang, answer, value) {
         return Messages::of(lang).text(message);
     }
     match value.as_str() {
@@ -67,7 +67,7 @@ pub fn json_value(lang: Lang, answer: ComputedAnswer, value: &Json) -> String {
 }
 
 /// The message for a value, or `None` if this answer can't have such a value.
-fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message> {
+fn value_message(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message> {
     Some(match answer {
         ComputedAnswer::Over18 => Message::from(if value.as_bool()? {
             "answers-adult"
@@ -127,7 +127,7 @@ fn monthly_amount_message(lang: Lang, answer: ComputedAnswer, text: &str) -> Opt
     } else {
         currency
     };
-    let [before, after] = around(lang, currency);
+    let [before, after] = currency_affixes(lang, currency);
     Some(msg!(id, number = amount, currency, before, after))
 }
 
@@ -187,7 +187,8 @@ mod tests {
         for answer in ComputedAnswer::iter() {
             for family in ["label", "from"] {
                 assert!(
-                    Messages::of(Lang::French).has(&format!("answers-{family}-{}", key(answer)))
+                    Messages::of(Lang::French)
+                        .has(&format!("answers-{family}-{}", id_suffix(answer)))
                 );
             }
         }

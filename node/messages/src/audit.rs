@@ -1,7 +1,7 @@
 //! What a line of the audit is about, for the command and the page.
 
 use allod_api::AuditJson;
-use allod_protocol::model::audit::Deed;
+use allod_protocol::model::audit::AuditAction;
 
 use crate::{Lang, Messages};
 
@@ -19,7 +19,7 @@ pub fn subjects(lang: Lang, line: &AuditJson) -> Option<Vec<String>> {
     };
 
     match line.deed.known()? {
-        Deed::Gave | Deed::Changed | Deed::Refused => {
+        AuditAction::Gave | AuditAction::Changed | AuditAction::Refused => {
             Some(line.paths.iter().map(describe).collect())
         }
         _ => None,

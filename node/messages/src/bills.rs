@@ -14,8 +14,8 @@ use maud::{Markup, html};
 
 use crate::{
     Argument, Lang, Message,
-    insights::figures::number,
-    locale::{Locale, bdi, late, time},
+    insights::figures::parse_number,
+    locale::{Locale, bdi, timestamp_of, warning_span},
     typed,
 };
 
@@ -44,7 +44,10 @@ impl<'w> Worded<'w> {
 
     /// The address of its screen.
     pub fn path(&self) -> String {
-        Url::new("/documents").part(self.id()).as_str().to_owned()
+        Url::new("/documents")
+            .segment(self.id())
+            .as_str()
+            .to_owned()
     }
 
     fn is_late(&self) -> bool {
@@ -55,7 +58,7 @@ impl<'w> Worded<'w> {
     /// Whether it has a warning and the person may still pay it. A date in the past does not make a
     /// new mail old.
     pub fn is_alarming(&self) -> bool {
-        let came = time(&self.received).and_then(|at| self.locale.local_date(at));
+        let came = timestamp_of(&self.received).and_then(|at| self.locale.local_date(at));
         let written = self
             .date
             .as_ref()
@@ -76,7 +79,7 @@ impl<'w> Worded<'w> {
 
     /// The value of a field as people read it, marked if it is a guess.
     pub fn shown(&self, name: &str) -> Option<String> {
-        let value = self.value(name)?;
+        let value = self.field_value(name)?;
         let shown = match name {
             "left" => self.money(value.trim_start_matches('-'), self.currency.as_deref()),
             "amount" | "payable" | "vat" | "former_amount" => {
@@ -108,7 +111,7 @@ impl<'w> Worded<'w> {
 
     fn money(&self, amount: &str, currency: Option<&str>) -> String {
         self.locale
-            .money(number(amount), currency.unwrap_or_default())
+            .money(parse_number(amount), currency.unwrap_or_default())
     }
 
     fn day(&self, day: &str) -> String {
@@ -167,10 +170,9 @@ impl<'w> Worded<'w> {
     /// Whether what is left differs from its amount, so that both must be shown.
     pub fn has_other_rest(&self) -> bool {
         matches!(self.state, BillState::Due | BillState::Open)
-            && self
-                .left
-                .as_deref()
-                .is_some_and(|left| Some(number(left)) != self.amount.as_deref().map(number))
+            && self.left.as_deref().is_some_and(|left| {
+                Some(parse_number(left)) != self.amount.as_deref().map(parse_number)
+            })
     }
 
     /// The message that says where it stands, if it is a bill, a notice or unread.
@@ -403,7 +405,7 @@ impl<'w> Worded<'w> {
     pub fn line(&self) -> Markup {
         html! {
             @if self.is_alarming() {
-                @for id in self.warning_ids() { (late(self.say(id))) " " }
+                @for id in self.warning_ids() { (warning_span(self.say(id))) " " }
             } @else if !self.warnings.is_empty() {
                 span.soft { "(" (self.short_warnings()) ")" } " "
             }
@@ -425,9 +427,9 @@ pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)>
         .find(|(known, _)| *known == name)
         .map(|(_, of)| of);
     let written = match of {
-        Some(Type::Decimal) if !typed.trim().is_empty() => typed::amount(typed, lang)?,
+        Some(Type::Decimal) if !typed.trim().is_empty() => typed::normalise_amount(typed, lang)?,
         _ => of
-            .and_then(|of| typed::written(of, typed, lang))
+            .and_then(|of| typed::normalise(of, typed, lang))
             .unwrap_or_else(|| typed.to_owned()),
     };
     Some((name.to_owned(), written))
@@ -436,7 +438,7 @@ pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::typed::amount;
+    use crate::typed::normalise_amount;
 
     #[test]
     fn an_amount_is_read_in_each_usual_form_and_never_guessed() {
@@ -448,20 +450,24 @@ mod tests {
                 "€1,120.45",
                 "1.120,45 EUR",
             ] {
-                assert_eq!(amount(typed, lang).as_deref(), Some("1120.45"), "{typed}");
+                assert_eq!(
+                    normalise_amount(typed, lang).as_deref(),
+                    Some("1120.45"),
+                    "{typed}"
+                );
             }
 
             for written in ["-1120.45", "0.125"] {
                 assert_eq!(
-                    amount(&Locale::new(lang).amount(written), lang).as_deref(),
+                    normalise_amount(&Locale::new(lang).amount(written), lang).as_deref(),
                     Some(written)
                 );
             }
 
             for typed in ["much", "3€50", "12k", "1,2,3", "€"] {
-                assert_eq!(amount(typed, lang), None, "{typed}");
+                assert_eq!(normalise_amount(typed, lang), None, "{typed}");
             }
         }
-        assert_eq!(amount("1.120", Lang::French), None);
+        assert_eq!(normalise_amount("1.120", Lang::French), None);
     }
 }

@@ -12,7 +12,7 @@ pub use crate::selling::category;
 use crate::{Lang, Message, Messages, answers, locale::Locale, plain};
 
 /// What an answer is about, and its value in words.
-pub fn answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
+pub fn describe_answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
     match ComputedAnswer::parse(path) {
         Some(answer) => (
             answers::label(lang, answer),
@@ -23,12 +23,12 @@ pub fn answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
 }
 
 /// A number with the decimal sign of the reader's language.
-pub fn figure(lang: Lang, number: impl Display) -> String {
+pub fn format_number(lang: Lang, number: impl Display) -> String {
     number.to_string().replace('.', lang.pick(".", ","))
 }
 
 /// How an offer compares with what the user pays now.
-pub fn saving(locale: &Locale, offer: &ComparedJson) -> Option<Message> {
+pub fn saving_message(locale: &Locale, offer: &ComparedJson) -> Option<Message> {
     let OfferAmount { number, currency } = offer.saves.as_ref()?;
     let saves = locale.money(number.abs(), currency);
     Some(match number.cmp(&Decimal::ZERO) {
@@ -40,7 +40,7 @@ pub fn saving(locale: &Locale, offer: &ComparedJson) -> Option<Message> {
 
 /// The message that says how the user gets from a choice to a contract. It takes the company as
 /// `peer`.
-pub fn next_step(choice: &ChoiceJson) -> &'static str {
+pub fn next_step_id(choice: &ChoiceJson) -> &'static str {
     if choice.state == ChoiceState::Noted {
         "wishes-next-contact"
     } else {
@@ -49,7 +49,7 @@ pub fn next_step(choice: &ChoiceJson) -> &'static str {
 }
 
 /// Says why some of these prices are estimates, with each reason once.
-pub fn estimates<'o>(offers: impl IntoIterator<Item = &'o ComparedJson>) -> Vec<Message> {
+pub fn estimate_reasons<'o>(offers: impl IntoIterator<Item = &'o ComparedJson>) -> Vec<Message> {
     let reasons = offers
         .into_iter()
         .flat_map(|offer| &offer.estimated_because)
@@ -60,7 +60,7 @@ pub fn estimates<'o>(offers: impl IntoIterator<Item = &'o ComparedJson>) -> Vec<
 }
 
 /// The messages that say whether later changes to these values leave too.
-pub fn later_changes(values: &[FieldJson]) -> impl Iterator<Item = &'static str> {
+pub fn later_changes_ids(values: &[FieldJson]) -> impl Iterator<Item = &'static str> {
     let is_computed = |field: &FieldJson| ComputedAnswer::parse(&field.path).is_some();
     let mut ids = Vec::new();
     if !values.iter().all(is_computed) {

@@ -15,7 +15,7 @@ pub fn category_name(locale: &Locale, category: &str) -> String {
 }
 
 /// Says what a correction does.
-pub fn sentence(locale: &Locale, correction: &CorrectionJson) -> Message {
+pub fn correction_message(locale: &Locale, correction: &CorrectionJson) -> Message {
     let name = &correction.company;
     let value = correction.value.as_text();
     let value = match correction.what.known() {
@@ -54,7 +54,7 @@ fn message_id(kind: &Word<CorrectionKind>) -> String {
 }
 
 /// Returns the effects of a merge. `who` is from the answer to a dry run.
-pub fn consequences(who: &Who) -> Vec<Message> {
+pub fn merge_consequences(who: &Who) -> Vec<Message> {
     let name = &who.company;
     let mut messages = vec![msg!("companies-merge-counts", name)];
     match (&who.peer, who.destination()) {

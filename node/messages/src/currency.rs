@@ -6,7 +6,7 @@ const SIGNS: [(&str, &str); 3] = [("EUR", "€"), ("GBP", "£"), ("USD", "$")];
 
 /// The texts before and after an amount's digits. Both are empty for an empty currency.
 #[must_use]
-pub fn around(lang: Lang, currency: &str) -> [String; 2] {
+pub fn currency_affixes(lang: Lang, currency: &str) -> [String; 2] {
     if currency.is_empty() {
         return Default::default();
     }

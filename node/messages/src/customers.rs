@@ -4,9 +4,9 @@ use allod_api::{CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Ti
 use maud::{Markup, html};
 
 use crate::{
+    fields,
     locale::{Locale, bdi},
     record_text::name_in,
-    things,
 };
 
 /// A customer's name. One that the customer chose stands in quotation marks.
@@ -24,12 +24,12 @@ pub fn recorded_name(customer: &ListedCustomerJson) -> Option<String> {
     if name.is_empty() {
         return None;
     }
-    Some(things::shortened(&crate::plain(&name)))
+    Some(fields::shortened(&crate::plain(&name)))
 }
 
 /// What these selectors are called. The lines of an address have one label together.
 pub fn labels(locale: &Locale, selectors: &[String]) -> Vec<String> {
-    things::of_selectors(locale, selectors)
+    fields::groups_of_selectors(locale, selectors)
         .into_iter()
         .map(|thing| thing.label)
         .collect()
@@ -43,11 +43,11 @@ pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
 }
 
 /// What a customer did, as the rest of a sentence: "took back their address".
-pub fn deed(locale: &Locale, activity: &DeedJson) -> Markup {
+pub fn describe_deed(locale: &Locale, activity: &DeedJson) -> Markup {
     const STREET_OR_TOWN: [&str; 3] = ["street", "postcode", "city"];
     let is_street_or_town = |selector: &String| {
-        let (_, _, field) = things::parts(selector);
-        things::is_mine(selector) && STREET_OR_TOWN.contains(&field)
+        let (_, _, field) = fields::split_path(selector);
+        fields::is_own_detail(selector) && STREET_OR_TOWN.contains(&field)
     };
     if activity.deed == CustomerDeed::Changed && activity.selectors.iter().all(is_street_or_town) {
         return locale.say("customers-did-moved");
@@ -55,11 +55,11 @@ pub fn deed(locale: &Locale, activity: &DeedJson) -> Markup {
 
     let names: Vec<Markup> = labels(locale, &activity.selectors)
         .iter()
-        .map(|label| bdi(&things::in_sentence(label)))
+        .map(|label| bdi(&fields::lowercase_for_sentence(label)))
         .collect();
     locale.say(msg!(
         deed_id(&activity.deed),
-        things = locale.some_of(&names)
+        things = locale.short_list(&names)
     ))
 }
 
@@ -78,6 +78,6 @@ fn deed_id(deed: &Word<CustomerDeed>) -> String {
 }
 
 /// When a customer did something.
-pub fn when(locale: &Locale, at: Time) -> Markup {
+pub fn time_element(locale: &Locale, at: Time) -> Markup {
     html! { time datetime=(at) { (locale.moment(at.0)) } }
 }

@@ -6,7 +6,9 @@
 //! not know counts as not sent.
 
 use allod_api::{DeviceLoanJson, GrantJson, OptionalWord, PeerJson, ToldJson, UntoldJson, Word};
-use allod_protocol::step::command::{Delivery, GrantState, Hindrance, Purge, Unconfirmed};
+use allod_protocol::step::command::{
+    Delivery, DeliveryObstacle, GrantState, PurgeState, UnconfirmedPurge,
+};
 
 use crate::Message;
 
@@ -22,13 +24,13 @@ pub const GROUPED: [&str; 4] = [
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     pub delivery: Delivery,
-    pub because: Option<Hindrance>,
+    pub because: Option<DeliveryObstacle>,
 }
 
 impl Progress {
     /// What the reply to a command says.
     #[must_use]
-    pub fn of_reply(told: &ToldJson) -> Self {
+    pub fn from_reply(told: &ToldJson) -> Self {
         Self {
             delivery: told.state.known().unwrap_or(Delivery::Queued),
             because: told.because.as_ref().and_then(Word::known),
@@ -37,30 +39,30 @@ impl Progress {
 
     /// The progress of the revocations that a peer has not received.
     #[must_use]
-    pub fn of_untold(untold: &UntoldJson) -> Self {
+    pub fn from_undelivered(untold: &UntoldJson) -> Self {
         let because = if untold.paused {
-            Some(Hindrance::Paused)
+            Some(DeliveryObstacle::Paused)
         } else if untold.market_failing {
-            Some(Hindrance::Market)
+            Some(DeliveryObstacle::Market)
         } else if untold.superseded {
-            Some(Hindrance::OlderCopy)
+            Some(DeliveryObstacle::OlderCopy)
         } else {
             None
         };
         Self {
-            delivery: known(untold.delivery.as_ref()),
+            delivery: known_or_queued(untold.delivery.as_ref()),
             because,
         }
     }
 
     /// The progress of the active grant that has come least far, if any of these is not delivered.
     #[must_use]
-    pub fn of_loans<'g>(grants: impl IntoIterator<Item = &'g GrantJson>) -> Option<Self> {
+    pub fn from_grants<'g>(grants: impl IntoIterator<Item = &'g GrantJson>) -> Option<Self> {
         // While a purge is awaited, a grant's status is that of its end.
         let active = grants
             .into_iter()
             .filter(|grant| grant.state == GrantState::Active);
-        let active = active.filter(|grant| grant.purge != Purge::Awaited);
+        let active = active.filter(|grant| grant.purge != PurgeState::Awaited);
         let delivery = active
             .filter_map(|grant| grant.delivery.as_ref()?.known())
             .min()?;
@@ -77,31 +79,31 @@ impl Progress {
     /// The progress of the revocations of these grants of one peer, and of the grants that this
     /// copy of the home does not know.
     #[must_use]
-    pub fn of_ends(grants: &[GrantJson], peer: &PeerJson) -> Self {
+    pub fn from_revocations(grants: &[GrantJson], peer: &PeerJson) -> Self {
         let untold = peer.untold.as_ref();
         let unlisted = untold
             .filter(|untold| untold.everything)
-            .map(|untold| Self::of_untold(untold).delivery);
+            .map(|untold| Self::from_undelivered(untold).delivery);
         let delivery = grants
             .iter()
-            .map(end_of)
+            .map(revocation_delivery)
             .chain(unlisted)
             .min()
             .unwrap_or(Delivery::Delivered);
 
-        let because = untold.and_then(|untold| Self::of_untold(untold).because);
-        Self { delivery, because }.with(peer)
+        let because = untold.and_then(|untold| Self::from_undelivered(untold).because);
+        Self { delivery, because }.with_peer_state(peer)
     }
 
     /// Adds what the peer's present state says about the cause.
     #[must_use]
-    pub fn with(self, peer: &PeerJson) -> Self {
+    pub fn with_peer_state(self, peer: &PeerJson) -> Self {
         let because = if peer.is_paused() {
-            Some(Hindrance::Paused)
+            Some(DeliveryObstacle::Paused)
         } else if peer.unrecognised.is_some() {
-            Some(Hindrance::Unrecognised)
+            Some(DeliveryObstacle::Unrecognised)
         } else if peer.online {
-            Some(Hindrance::Unanswered)
+            Some(DeliveryObstacle::Unanswered)
         } else {
             self.because
         };
@@ -111,80 +113,85 @@ impl Progress {
     /// Whether nothing more is known than that the peer was not reached.
     #[must_use]
     pub fn is_unreached(self) -> bool {
-        self.delivery == Delivery::Queued && matches!(self.because, None | Some(Hindrance::Offline))
+        self.delivery == Delivery::Queued
+            && matches!(self.because, None | Some(DeliveryObstacle::Offline))
     }
 
     /// Whether another copy of this home may collect the answer to a revocation that waits at a
     /// market.
     #[must_use]
     pub fn may_go_to_copy(self) -> bool {
-        self.delivery == Delivery::Kept && self.because == Some(Hindrance::OlderCopy)
+        self.delivery == Delivery::Kept && self.because == Some(DeliveryObstacle::OlderCopy)
     }
 
     /// The id of the message about revocations that have not arrived. Its advice fits what holds
     /// them up.
     #[must_use]
-    pub fn untold_id(self) -> &'static str {
+    pub fn undelivered_id(self) -> &'static str {
         match self.because {
             _ if self.may_go_to_copy() => "peer-untold-copy",
-            Some(Hindrance::Market) => "peer-untold-market",
-            Some(Hindrance::Paused) => "peer-untold-paused",
-            Some(Hindrance::Unanswered) => "peer-untold-online",
+            Some(DeliveryObstacle::Market) => "peer-untold-market",
+            Some(DeliveryObstacle::Paused) => "peer-untold-paused",
+            Some(DeliveryObstacle::Unanswered) => "peer-untold-online",
             _ => "peer-untold",
         }
     }
 
-    /// The id of the sentence about a loan or a change. It takes the facts that [`Self::of_change`]
-    /// gives.
+    /// The id of the sentence about a loan or a change. It takes the facts that
+    /// [`Self::change_message`] gives.
     #[must_use]
-    pub fn id(self) -> &'static str {
+    pub fn change_id(self) -> &'static str {
         match (self.delivery, self.because) {
             (Delivery::Delivered | Delivery::Confirmed, _) => "told-delivered",
             (Delivery::Kept, _) => "told-kept",
-            (Delivery::Queued, None | Some(Hindrance::Offline)) => "told-offline",
-            (Delivery::Queued, Some(Hindrance::Unanswered)) => "told-unanswered",
-            (Delivery::Queued, Some(Hindrance::Market)) => "told-market",
-            (Delivery::Queued, Some(Hindrance::Unrecognised)) => "told-unrecognised",
-            (Delivery::Queued, Some(Hindrance::Suspended)) => "told-suspended",
-            (Delivery::Queued, Some(Hindrance::Paused)) => "told-paused",
-            (Delivery::Queued, Some(Hindrance::PausedThere)) => "told-paused-there",
-            (Delivery::Queued, Some(Hindrance::Contested)) => "told-contested",
-            (Delivery::Queued, Some(Hindrance::OlderCopy)) => "told-older-copy",
-            (Delivery::Queued, Some(Hindrance::Forked)) => "told-forked",
+            (Delivery::Queued, None | Some(DeliveryObstacle::Offline)) => "told-offline",
+            (Delivery::Queued, Some(DeliveryObstacle::Unanswered)) => "told-unanswered",
+            (Delivery::Queued, Some(DeliveryObstacle::Market)) => "told-market",
+            (Delivery::Queued, Some(DeliveryObstacle::Unrecognised)) => "told-unrecognised",
+            (Delivery::Queued, Some(DeliveryObstacle::Suspended)) => "told-suspended",
+            (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "told-paused",
+            (Delivery::Queued, Some(DeliveryObstacle::PausedThere)) => "told-paused-there",
+            (Delivery::Queued, Some(DeliveryObstacle::Contested)) => "told-contested",
+            (Delivery::Queued, Some(DeliveryObstacle::OlderCopy)) => "told-older-copy",
+            (Delivery::Queued, Some(DeliveryObstacle::Forked)) => "told-forked",
         }
     }
 
     /// The sentence about a loan, a change or a request to one peer.
     #[must_use]
-    pub fn of_change(self, peer: &str) -> Message {
-        about(self.id(), peer, &[])
+    pub fn change_message(self, peer: &str) -> Message {
+        message_about_peer(self.change_id(), peer, &[])
     }
 
     /// The sentence about a revocation, which no state of the relationship stops. `markets` are
     /// those that we share with the peer, as far as the caller knows them.
     #[must_use]
-    pub fn of_end(self, peer: &str, markets: &[String]) -> Message {
+    pub fn revocation_message(self, peer: &str, markets: &[String]) -> Message {
         let id = match (self.delivery, self.because) {
             (Delivery::Confirmed, _) => "revoke-purge-confirmed",
             (Delivery::Delivered, _) => "revoke-heard",
             _ if self.may_go_to_copy() => "revoke-kept-copy",
-            (Delivery::Kept, Some(Hindrance::Market)) => "revoke-kept-failing",
+            (Delivery::Kept, Some(DeliveryObstacle::Market)) => "revoke-kept-failing",
             (Delivery::Kept, _) => "revoke-kept",
-            (Delivery::Queued, Some(Hindrance::Paused)) => "revoke-doubted",
+            (Delivery::Queued, Some(DeliveryObstacle::Paused)) => "revoke-doubted",
             (
                 Delivery::Queued,
-                Some(Hindrance::Market | Hindrance::Unanswered | Hindrance::Unrecognised),
-            ) => self.id(),
+                Some(
+                    DeliveryObstacle::Market
+                    | DeliveryObstacle::Unanswered
+                    | DeliveryObstacle::Unrecognised,
+                ),
+            ) => self.change_id(),
             (Delivery::Queued, _) => "revoke-away",
         };
-        about(id, peer, markets)
+        message_about_peer(id, peer, markets)
     }
 }
 
 /// The id of the sentence about a loan of another device, or about its end, unless that is
 /// delivered.
 #[must_use]
-pub fn on_device(loan: &DeviceLoanJson) -> Option<&'static str> {
+pub fn device_grant_id(loan: &DeviceLoanJson) -> Option<&'static str> {
     match loan.delivery.as_ref()?.known()? {
         Delivery::Queued => Some("devices-loan-unsent"),
         Delivery::Kept if loan.taken_back => Some("devices-loan-end-kept"),
@@ -194,24 +201,24 @@ pub fn on_device(loan: &DeviceLoanJson) -> Option<&'static str> {
 }
 
 /// How far the end of this grant has come.
-fn end_of(grant: &GrantJson) -> Delivery {
-    let has_no_copy =
-        grant.unconfirmed.is(Unconfirmed::Lost) || (grant.purge == Purge::None && !grant.is_gift());
-    if grant.purge == Purge::Confirmed {
+fn revocation_delivery(grant: &GrantJson) -> Delivery {
+    let has_no_copy = grant.unconfirmed.is(UnconfirmedPurge::Lost)
+        || (grant.purge == PurgeState::None && !grant.is_gift());
+    if grant.purge == PurgeState::Confirmed {
         Delivery::Confirmed
     } else if has_no_copy {
         // There is nothing to notify the holder of.
         Delivery::Delivered
     } else {
-        known(grant.delivery.as_ref())
+        known_or_queued(grant.delivery.as_ref())
     }
 }
 
-fn known(delivery: Option<&Word<Delivery>>) -> Delivery {
+fn known_or_queued(delivery: Option<&Word<Delivery>>) -> Delivery {
     delivery.and_then(Word::known).unwrap_or(Delivery::Queued)
 }
 
-fn about(id: &str, peer: &str, markets: &[String]) -> Message {
+fn message_about_peer(id: &str, peer: &str, markets: &[String]) -> Message {
     msg!(
         id,
         peer,
@@ -234,8 +241,9 @@ mod tests {
         for messages in Lang::iter().map(Messages::of) {
             for delivery in Delivery::iter() {
                 let status = messages.text(format!("told-word-{}", delivery.as_str()));
-                for because in Hindrance::iter().map(Some).chain([None]) {
-                    let said = messages.text(Progress { delivery, because }.of_end("shop", &[]));
+                for because in DeliveryObstacle::iter().map(Some).chain([None]) {
+                    let said = messages
+                        .text(Progress { delivery, because }.revocation_message("shop", &[]));
                     assert!(
                         said.starts_with(&status) && !said.contains('{'),
                         "{because:?}: {said}"
@@ -249,10 +257,10 @@ mod tests {
     fn a_market_that_takes_nothing_is_named_as_the_cause() {
         let progress = Progress {
             delivery: Delivery::Queued,
-            because: Some(Hindrance::Market),
+            because: Some(DeliveryObstacle::Market),
         };
         let said = Messages::of(Lang::English)
-            .text(progress.of_end("shop", &["https://one.example".to_owned()]));
+            .text(progress.revocation_message("shop", &["https://one.example".to_owned()]));
         assert!(
             said.contains("https://one.example, which isn’t working"),
             "{said}"
@@ -263,10 +271,10 @@ mod tests {
     fn a_market_that_fails_while_a_revocation_waits_there_is_named() {
         let progress = Progress {
             delivery: Delivery::Kept,
-            because: Some(Hindrance::Market),
+            because: Some(DeliveryObstacle::Market),
         };
         let said = Messages::of(Lang::English)
-            .text(progress.of_end("shop", &["https://one.example".to_owned()]));
+            .text(progress.revocation_message("shop", &["https://one.example".to_owned()]));
         assert!(
             said.contains("but https://one.example isn’t working now"),
             "{said}"
@@ -277,14 +285,14 @@ mod tests {
     fn several_markets_are_named_in_the_plural() {
         let progress = Progress {
             delivery: Delivery::Queued,
-            because: Some(Hindrance::Market),
+            because: Some(DeliveryObstacle::Market),
         };
         let markets = ["one".to_owned(), "two".to_owned()];
         for (lang, words) in [
             (Lang::English, "one, two, which aren’t"),
             (Lang::French, "ne fonctionnent pas"),
         ] {
-            let said = Messages::of(lang).text(progress.of_end("shop", &markets));
+            let said = Messages::of(lang).text(progress.revocation_message("shop", &markets));
             assert!(said.contains(words), "{said}");
         }
     }
@@ -304,7 +312,8 @@ mod tests {
                 "readable_until": null,
                 (cause): true,
             });
-            let id = Progress::of_untold(&serde_json::from_value(untold).unwrap()).untold_id();
+            let id = Progress::from_undelivered(&serde_json::from_value(untold).unwrap())
+                .undelivered_id();
             for messages in Lang::iter().map(Messages::of) {
                 let message = msg!(
                     id,
@@ -327,9 +336,9 @@ mod tests {
     fn an_older_copy_is_told_that_the_newer_one_may_get_its_confirmation() {
         let progress = Progress {
             delivery: Delivery::Kept,
-            because: Some(Hindrance::OlderCopy),
+            because: Some(DeliveryObstacle::OlderCopy),
         };
-        let said = Messages::of(Lang::English).text(progress.of_end("shop", &[]));
+        let said = Messages::of(Lang::English).text(progress.revocation_message("shop", &[]));
         assert!(said.contains("another copy"), "{said}");
     }
 }

@@ -13,7 +13,7 @@ pub fn report(checks: impl IntoIterator<Item = Check>) -> DoctorJson {
 }
 
 fn check_json(check: Check) -> CheckJson {
-    let facts = failure::facts(&check.facts);
+    let facts = failure::facts_json(&check.facts);
     let (detail, advice) = crate::english(Message::new(check.id, check.facts.into()));
     CheckJson {
         name: check.name.into(),

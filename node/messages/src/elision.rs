@@ -22,7 +22,7 @@ const LIKE_CONSONANTS: [&str; 3] = ["one", "onz", "oui"];
 pub(crate) fn mark(text: Cow<'_, str>) -> Cow<'_, str> {
     let Some((before, tags)) = text
         .rsplit_once(' ')
-        .filter(|(_, tags)| after_tags(tags).is_empty())
+        .filter(|(_, tags)| skip_tags(tags).is_empty())
     else {
         return text;
     };
@@ -43,7 +43,7 @@ pub(crate) fn apply(sentence: &str) -> String {
     let mut pieces = sentence.split(MARK);
     let mut result = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
-        if begins_with_vowel(after_tags(piece)) {
+        if begins_with_vowel(skip_tags(piece)) {
             result.pop();
             result.push('’');
         } else {
@@ -55,7 +55,7 @@ pub(crate) fn apply(sentence: &str) -> String {
 }
 
 /// The text without the HTML tags at its start.
-fn after_tags(mut text: &str) -> &str {
+fn skip_tags(mut text: &str) -> &str {
     while let Some((_, rest)) = text.strip_prefix('<').and_then(|tag| tag.split_once('>')) {
         text = rest;
     }

@@ -2,7 +2,7 @@
 
 use allod_api::{ErrorBody, ErrorJson};
 use allod_core::failure::Failure;
-use allod_formats::time_text::time;
+use allod_formats::time_text::try_format_sortable;
 use allod_protocol::model::refusal::{Code, Fact};
 use axum::http::StatusCode;
 use serde_json::{Map, Value};
@@ -19,18 +19,18 @@ pub fn error_json(failure: &Failure) -> ErrorJson {
             message,
             r#try: advice,
             id: failure.id.to_owned(),
-            facts: facts(&failure.facts),
+            facts: facts_json(&failure.facts),
             table: failure.table.clone(),
         },
     }
 }
 
 /// The facts of a message as a JSON object. A time is written in RFC 3339.
-pub fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
+pub fn facts_json(facts: &[(&str, Fact)]) -> Map<String, Value> {
     let json = |fact: &Fact| match fact {
         Fact::Text(text) => Value::from(text.as_str()),
         Fact::Number(number) => Value::from(*number),
-        Fact::Time(at) => time(*at).into(),
+        Fact::Time(at) => try_format_sortable(*at).into(),
     };
     facts
         .iter()
@@ -39,7 +39,7 @@ pub fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
 }
 
 /// The HTTP status that goes with a code.
-pub const fn status(code: Code) -> StatusCode {
+pub const fn http_status(code: Code) -> StatusCode {
     match code {
         Code::Usage | Code::Invalid => StatusCode::BAD_REQUEST,
         Code::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,

@@ -15,14 +15,14 @@ use crate::{Lang, Messages, letter_format::long_date, locale::Locale, plain};
 /// The node's refusal of a table that it cannot read without a guess.
 pub const UNSURE: &str = "node-import-unsure";
 /// The answer that names no column.
-const NONE: &str = "0";
+const NO_COLUMN: &str = "0";
 /// The length of a column's example cell, in characters.
-const EXAMPLE_MAX: usize = 24;
+const EXAMPLE_MAX_CHARS: usize = 24;
 
 /// What the cells of a column hold.
 #[derive(Clone, Copy, PartialEq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum Holds {
+pub enum CellContent {
     Days,
     Numbers,
     Currencies,
@@ -30,7 +30,7 @@ pub enum Holds {
     Nothing,
 }
 
-impl Holds {
+impl CellContent {
     /// The word on the command line and in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -59,7 +59,7 @@ impl Question {
     /// Whether the answer is a column. A wrong column is obvious from the rows, so the guess may be
     /// offered as the default.
     pub const fn is_column(&self) -> bool {
-        self.topic.words().is_empty() && !matches!(self.topic, Topic::Out)
+        self.topic.answers().is_empty() && !matches!(self.topic, Topic::Out)
     }
 }
 
@@ -83,8 +83,8 @@ pub fn is_readings(map: &TableMap) -> bool {
 }
 
 /// The column that answers a topic now.
-fn column_of(table: &Understood, map: &TableMap, topic: Topic) -> Option<usize> {
-    let index_of = |field: &str| table.index(map.column(field)?);
+fn chosen_column(table: &Understood, map: &TableMap, topic: Topic) -> Option<usize> {
+    let index_of = |field: &str| table.column_index(map.column(field)?);
     match topic {
         Topic::Amount => index_of("amount").or_else(|| index_of("debit")),
         Topic::Counterparty => index_of("counterparty").or_else(|| index_of("description")),
@@ -180,18 +180,18 @@ fn choices_for(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> 
 
     // The message has one line for each of the topic's words.
     let labels = Messages::of(lang).text(labels_id);
-    let options = topic.words().iter().zip(labels.lines());
+    let options = topic.answers().iter().zip(labels.lines());
     Some(Choices {
         options: options
             .map(|(word, label)| ((*word).to_owned(), label.to_owned()))
             .collect(),
-        chosen: vec![map.word(topic)?],
+        chosen: vec![map.answer(topic)?],
     })
 }
 
 /// The values of the direction column, of which those are chosen that mean money going out.
 fn direction_choices(table: &Understood, map: &TableMap) -> Option<Choices> {
-    let index = column_of(table, map, Topic::Direction)?;
+    let index = chosen_column(table, map, Topic::Direction)?;
     let values = table.columns[index].values.iter();
     Some(Choices {
         options: values.map(|value| (value.clone(), plain(value))).collect(),
@@ -207,7 +207,7 @@ fn column_choices(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) 
         return None;
     }
 
-    let chosen = column_of(table, map, topic);
+    let chosen = chosen_column(table, map, topic);
     let mut options = Vec::new();
     for (index, column) in table.columns.iter().enumerate() {
         if chosen == Some(index) || could_answer(table, map, topic, index) {
@@ -221,7 +221,7 @@ fn column_choices(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) 
 
     if !matches!(topic, Topic::Date | Topic::Amount) {
         let label = Messages::of(lang).text("table-no-column");
-        options.insert(0, (NONE.to_owned(), label));
+        options.insert(0, (NO_COLUMN.to_owned(), label));
     }
     Some(Choices {
         options,
@@ -233,31 +233,34 @@ fn column_choices(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) 
 /// others may stand in.
 fn could_answer(table: &Understood, map: &TableMap, topic: Topic, index: usize) -> bool {
     let column = &table.columns[index];
-    let holds = |content: Holds| Holds::parse(&column.holds) == Some(content);
-    let no_column_holds = |content: Holds| {
+    let holds = |content: CellContent| CellContent::parse(&column.holds) == Some(content);
+    let no_column_holds = |content: CellContent| {
         table
             .columns
             .iter()
             .all(|other| other.holds != content.as_str())
     };
-    let is_amount = column_of(table, map, Topic::Amount) == Some(index);
+    let is_amount = chosen_column(table, map, Topic::Amount) == Some(index);
 
     match topic {
         Topic::Credit | Topic::Direction if is_amount => false,
         Topic::Date => {
-            holds(Holds::Days) || (no_column_holds(Holds::Days) && !holds(Holds::Nothing))
+            holds(CellContent::Days)
+                || (no_column_holds(CellContent::Days) && !holds(CellContent::Nothing))
         }
-        Topic::Amount if holds(Holds::Nothing) => false,
-        Topic::Amount | Topic::Credit => holds(Holds::Numbers) || no_column_holds(Holds::Numbers),
+        Topic::Amount if holds(CellContent::Nothing) => false,
+        Topic::Amount | Topic::Credit => {
+            holds(CellContent::Numbers) || no_column_holds(CellContent::Numbers)
+        }
         Topic::Direction => {
             !column.values.is_empty()
-                && !holds(Holds::Days)
-                && !holds(Holds::Currencies)
-                && (!holds(Holds::Numbers) || column.values.len() <= 2)
+                && !holds(CellContent::Days)
+                && !holds(CellContent::Currencies)
+                && (!holds(CellContent::Numbers) || column.values.len() <= 2)
                 && !map.has_column("credit")
         }
-        Topic::Currency => holds(Holds::Currencies),
-        _ => holds(Holds::Text),
+        Topic::Currency => holds(CellContent::Currencies),
+        _ => holds(CellContent::Text),
     }
 }
 
@@ -272,7 +275,7 @@ fn column_label(index: usize, column: &ColumnSample, lang: Lang) -> String {
         .min_by_key(is_zero);
     match example {
         Some(cell) => {
-            let example: String = plain(cell).chars().take(EXAMPLE_MAX).collect();
+            let example: String = plain(cell).chars().take(EXAMPLE_MAX_CHARS).collect();
             format!("{name} ({example})")
         }
         None => name,
@@ -281,21 +284,22 @@ fn column_label(index: usize, column: &ColumnSample, lang: Lang) -> String {
 
 /// Writes an answer into the map, and clears what depended on the previous answer so that it is
 /// detected again.
-pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&str]) {
+pub fn apply_answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&str]) {
     let first = answers.first().copied().unwrap_or_default();
     let shown_map = map_of(table);
-    let is_unchanged = |topic| column_of(table, map, topic) == column_of(table, &shown_map, topic);
+    let is_unchanged =
+        |topic| chosen_column(table, map, topic) == chosen_column(table, &shown_map, topic);
     match topic {
-        Topic::Kind if map.word(topic).as_deref() != Some(first) => {
+        Topic::Kind if map.answer(topic).as_deref() != Some(first) => {
             *map = TableMap {
                 header: map.header,
                 separator: map.separator,
                 ..TableMap::default()
             };
-            map.set_word(topic, first);
+            map.set_answer(topic, first);
         }
         Topic::Out if is_unchanged(Topic::Direction) => {
-            let Some(index) = column_of(table, map, Topic::Direction) else {
+            let Some(index) = chosen_column(table, map, Topic::Direction) else {
                 return;
             };
             let (out, into) = table.columns[index]
@@ -312,22 +316,22 @@ pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&
         {
             map.signs = None
         }
-        _ if topic.words().is_empty() => {
+        _ if topic.answers().is_empty() => {
             // Positions count from 1, and 0 names no column.
             let position = first.parse::<usize>().ok();
             let index = position.and_then(|position| position.checked_sub(1));
-            answer_column(table, map, topic, index);
+            apply_column_answer(table, map, topic, index);
         }
-        _ => map.set_word(topic, first),
+        _ => map.set_answer(topic, first),
     }
 }
 
 /// Makes the column at `index`, or none, the one that answers a topic.
-fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Option<usize>) {
-    let amount = column_of(table, map, Topic::Amount);
+fn apply_column_answer(table: &Understood, map: &mut TableMap, topic: Topic, index: Option<usize>) {
+    let amount = chosen_column(table, map, Topic::Amount);
     let index = index.filter(|index| topic == Topic::Amount || amount != Some(*index));
-    let column = Some(index.map_or(Column::NONE, |index| table.name(index)));
-    let is_unchanged = index == column_of(table, map, topic);
+    let column = Some(index.map_or(Column::NONE, |index| table.column_reference(index)));
+    let is_unchanged = index == chosen_column(table, map, topic);
     if is_unchanged && index.is_some() {
         return;
     }
@@ -360,7 +364,7 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
 
     match topic {
         Topic::Amount => {
-            let credit = column_of(table, map, Topic::Credit);
+            let credit = chosen_column(table, map, Topic::Credit);
             set_money_columns(table, map, index, credit);
             map.set_column("currency", None);
         }
@@ -384,13 +388,13 @@ fn set_money_columns(
     amount: Option<usize>,
     credit: Option<usize>,
 ) {
-    let amount_column = amount.map(|index| table.name(index));
+    let amount_column = amount.map(|index| table.column_reference(index));
     match credit {
         Some(credit) if amount != Some(credit) => {
             map.set_column("direction", None);
             map.set_column("amount", None);
             map.set_column("debit", amount_column);
-            map.set_column("credit", Some(table.name(credit)));
+            map.set_column("credit", Some(table.column_reference(credit)));
         }
         _ => {
             map.set_column("amount", amount_column);
@@ -401,7 +405,7 @@ fn set_money_columns(
 }
 
 /// A payment in words: `12 March 2026`, `Bakery`, `you paid €4.20`.
-pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
+pub fn describe_payment(payment: &Payment, lang: Lang) -> [String; 3] {
     [
         day_text(&payment.date, lang),
         plain(&payment.payee),
@@ -437,7 +441,7 @@ fn amount_text(payment: &Payment, lang: Lang) -> String {
 }
 
 /// Each total of a meter's readings as a sentence.
-pub fn readings(table: &Understood, lang: Lang) -> Vec<String> {
+pub fn describe_readings(table: &Understood, lang: Lang) -> Vec<String> {
     table
         .readings
         .iter()
@@ -468,7 +472,7 @@ fn reading_sentence(sum: &ReadingSum, lang: Lang) -> String {
 }
 
 /// How many payments go each way, as a sentence.
-pub fn counts(table: &Understood, lang: Lang) -> String {
+pub fn describe_counts(table: &Understood, lang: Lang) -> String {
     Messages::of(lang).text(msg!(
         "table-counts",
         paid = table.paid,
@@ -477,7 +481,7 @@ pub fn counts(table: &Understood, lang: Lang) -> String {
 }
 
 /// The site at which a sender offers to unsubscribe.
-pub fn offered_by(sender: &Sender) -> Option<MailingListJson> {
+pub fn unsubscribe_site(sender: &Sender) -> Option<MailingListJson> {
     if !sender.proven {
         return None;
     }

@@ -11,17 +11,17 @@ use rust_decimal::Decimal;
 /// A contract without what only a home knows: its record, its label, its name and its cancellation.
 pub fn contract_json(contract: &Contract) -> ContractJson {
     let (before, since) = contract
-        .rise
-        .map(|(before, since)| (written(before), since.to_string()))
+        .price_rise
+        .map(|(before, since)| (decimal_text(before), since.to_string()))
         .unzip();
     let (months, weeks) = match contract.rhythm {
         Rhythm::Months(months) => (months, 0),
         Rhythm::Weeks(weeks) => (0, weeks),
     };
     ContractJson {
-        from: contract.last.to_string(),
-        to: contract.next.to_string(),
-        value: written(contract.price),
+        from: contract.last_day.to_string(),
+        to: contract.next_day.to_string(),
+        value: decimal_text(contract.price),
         unit: contract.currency.clone(),
         group: contract.name.clone(),
         category: contract.category.to_owned(),
@@ -42,6 +42,6 @@ pub fn contract_json(contract: &Contract) -> ContractJson {
 }
 
 /// An amount as the API writes it, without trailing zeros.
-pub fn written(amount: Decimal) -> String {
+pub fn decimal_text(amount: Decimal) -> String {
     amount.normalize().to_string()
 }

@@ -19,8 +19,8 @@ use crate::{Lang, Messages, plain};
 pub const FORMATS: [&str; 3] = ["pdf", "eml", "txt"];
 
 /// The characters that the PDF's font lacks. The PDF shows each as its number, `[U+4E2D]`.
-pub fn missing(letter: &Letter) -> String {
-    pdf::missing(&letter.text())
+pub fn unprintable_characters(letter: &Letter) -> String {
+    pdf::unprintable_characters(&letter.text())
 }
 
 /// The letter as HTML, with the details about the sender highlighted.
@@ -43,11 +43,11 @@ pub fn markup(letter: &Letter) -> Markup {
 }
 
 /// The letter and its enclosures as one file in one of the [`FORMATS`].
-pub fn file(letter: &Letter, format: &str, enclosed: &[Letter]) -> Vec<u8> {
+pub fn render_file(letter: &Letter, format: &str, enclosed: &[Letter]) -> Vec<u8> {
     let all = [std::slice::from_ref(letter), enclosed].concat();
     match format {
         "pdf" => pdf::write(&all),
-        "eml" => message(letter, head(letter, None), enclosed),
+        "eml" => finish_mail(letter, start_mail(letter, None), enclosed),
         _ => all
             .iter()
             .map(Letter::text)
@@ -64,17 +64,17 @@ pub fn mailto(letter: &Letter) -> String {
         ""
     };
     // The address is escaped like a segment of a path, without the slash in front.
-    let segment = Url::new("").part(address);
+    let segment = Url::new("").segment(address);
     let escaped = segment.as_str()[1..].replace("%40", "@");
 
     let link = Url::new(&format!("mailto:{escaped}"))
-        .with("subject", &plain(&letter.subject))
-        .with("body", &letter.text().replace('\n', "\r\n"));
+        .with_param("subject", &plain(&letter.subject))
+        .with_param("body", &letter.text().replace('\n', "\r\n"));
     link.as_str().to_owned()
 }
 
 /// What a mail has that its draft lacks.
-pub struct Sending<'s> {
+pub struct SendingHeaders<'s> {
     pub from: &'s str,
     /// With its angle brackets.
     pub message_id: &'s str,
@@ -82,18 +82,18 @@ pub struct Sending<'s> {
 }
 
 /// The mail that Allod sends.
-pub fn mail(letter: &Letter, enclosed: &[Letter], sending: Sending<'_>) -> Vec<u8> {
-    message(letter, head(letter, Some(sending)), enclosed)
+pub fn render_mail(letter: &Letter, enclosed: &[Letter], sending: SendingHeaders<'_>) -> Vec<u8> {
+    finish_mail(letter, start_mail(letter, Some(sending)), enclosed)
 }
 
 /// A reply in its thread, with these names and contents as its files. Without `sending` it is a
 /// draft.
-pub fn reply(
+pub fn render_reply(
     preview: &ReplyPreviewJson,
     files: &[(String, Vec<u8>)],
-    sending: Option<Sending<'_>>,
+    sending: Option<SendingHeaders<'_>>,
 ) -> Vec<u8> {
-    let mut mail = head(&preview.letter, sending);
+    let mut mail = start_mail(&preview.letter, sending);
     let thread: Vec<String> = preview
         .thread
         .iter()
@@ -112,13 +112,13 @@ pub fn reply(
         };
         mail = mail.attachment(media_type, name.as_str(), bytes.as_slice());
     }
-    message(&preview.letter, mail, &[])
+    finish_mail(&preview.letter, mail, &[])
 }
 
 /// A mail with the headers of one that is sent, or of a draft.
-fn head<'m>(letter: &Letter, sending: Option<Sending<'_>>) -> MessageBuilder<'m> {
+fn start_mail<'m>(letter: &Letter, sending: Option<SendingHeaders<'_>>) -> MessageBuilder<'m> {
     match sending {
-        Some(Sending {
+        Some(SendingHeaders {
             from,
             message_id,
             at,
@@ -132,7 +132,7 @@ fn head<'m>(letter: &Letter, sending: Option<Sending<'_>>) -> MessageBuilder<'m>
 }
 
 /// Adds the letter, its recipient and its enclosures to a mail, and encodes it.
-fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Vec<u8> {
+fn finish_mail(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Vec<u8> {
     let mut mail = head
         .subject(plain(&letter.subject))
         .text_body(letter.text());
@@ -163,7 +163,7 @@ pub fn download(letter: &Letter, stem: &str, format: &str, enclosed: &[Letter]) 
     attachment(
         &format!("{stem}.{extension}"),
         media_type,
-        file(letter, format, enclosed),
+        render_file(letter, format, enclosed),
     )
 }
 
@@ -228,16 +228,17 @@ mod tests {
             body,
             ..Letter::default()
         };
-        assert_eq!(missing(&letter), "中");
+        assert_eq!(unprintable_characters(&letter), "中");
 
         let backwards = Letter {
             body: vec!["\u{5d0}\u{628}".to_owned()],
             ..Letter::default()
         };
-        assert_eq!(missing(&backwards), "\u{5d0}\u{628}");
+        assert_eq!(unprintable_characters(&backwards), "\u{5d0}\u{628}");
 
         let mut file = tempfile::NamedTempFile::new().unwrap();
-        file.write_all(&super::file(&letter, "pdf", &[])).unwrap();
+        file.write_all(&super::render_file(&letter, "pdf", &[]))
+            .unwrap();
         let read = std::process::Command::new("pdftotext")
             .arg(file.path())
             .arg("-")
@@ -264,7 +265,7 @@ mod tests {
             subject: format!("Doğan{extra}"),
             ..Letter::default()
         };
-        let draft = file(&letter, "eml", &[]);
+        let draft = render_file(&letter, "eml", &[]);
         let mail = allod_formats::mime::parse(&draft).unwrap();
         assert_eq!(mail.header("Bcc"), None);
         assert!(mail.subject().unwrap().starts_with("Doğan"));

@@ -41,6 +41,7 @@ pub mod delivery;
 pub mod doctor;
 mod elision;
 pub mod failure;
+pub mod fields;
 pub mod imports;
 pub mod insights;
 pub mod letter_format;
@@ -50,12 +51,12 @@ pub mod markets;
 mod quoting;
 pub mod reach;
 pub mod record_text;
+mod request_state;
 pub mod rights;
 pub mod selling;
 pub mod terms;
 #[cfg(test)]
 mod tests;
-pub mod things;
 pub mod typed;
 #[cfg(test)]
 mod uses;
@@ -94,7 +95,7 @@ static FRENCH: Messages = Messages {
 };
 
 /// The shorter catalogue of a phone, as `build.rs` made it.
-fn phones_source(lang: Lang) -> &'static str {
+fn phone_source(lang: Lang) -> &'static str {
     lang.pick(
         include_str!(concat!(env!("OUT_DIR"), "/phone.en.ftl")),
         include_str!(concat!(env!("OUT_DIR"), "/phone.fr.ftl")),
@@ -104,7 +105,7 @@ fn phones_source(lang: Lang) -> &'static str {
 /// All catalogues of a language, as `build.rs` joined them.
 fn source(lang: Lang) -> String {
     if cfg!(target_arch = "wasm32") {
-        return phones_source(lang).to_owned();
+        return phone_source(lang).to_owned();
     }
     lang.pick(
         include_str!(concat!(env!("OUT_DIR"), "/en.ftl")),
@@ -116,7 +117,7 @@ fn source(lang: Lang) -> String {
 /// The names of the events that a node reports. Each has a message `event-NAME` in its feature's
 /// catalogue.
 #[must_use]
-pub fn events() -> Vec<String> {
+pub fn event_names() -> Vec<String> {
     let mut names = Vec::new();
     for line in source(Lang::English).lines() {
         if let Some(rest) = line.strip_prefix("event-")
@@ -147,10 +148,10 @@ impl Messages {
         bundle.set_use_isolating(false);
         match lang {
             Lang::English => {
-                bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::English)))
+                bundle.set_formatter(Some(|value, _| format_fluent_number(value, Lang::English)))
             }
             Lang::French => {
-                bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::French)));
+                bundle.set_formatter(Some(|value, _| format_fluent_number(value, Lang::French)));
                 bundle.set_transform(Some(|text| elision::mark(french_spaces(text))));
             }
         }
@@ -229,13 +230,15 @@ impl Messages {
                     if name == "path" {
                         arguments.set("bare-path", plain(text));
                     }
-                    self.text_fact(name, text, attribute, facts).into()
+                    self.format_text_fact(name, text, attribute, facts).into()
                 }
-                Argument::Number(number) if PLACES.contains(&name.as_ref()) => {
+                Argument::Number(number) if UNGROUPED_NUMBERS.contains(&name.as_ref()) => {
                     FluentValue::from(number.to_string())
                 }
                 Argument::Number(number) => FluentValue::from(*number),
-                Argument::Time(time) => FluentValue::from(time_text::show(*time, self.lang, &zone)),
+                Argument::Time(time) => {
+                    FluentValue::from(time_text::format_local(*time, self.lang, &zone))
+                }
             };
             arguments.set(name.clone(), value);
         }
@@ -248,7 +251,13 @@ impl Messages {
 
     /// A text as a sentence shows it: translated if it is a known term, and otherwise made safe for
     /// a terminal.
-    fn text_fact(&self, name: &str, text: &str, attribute: Option<&str>, facts: &Facts) -> String {
+    fn format_text_fact(
+        &self,
+        name: &str,
+        text: &str,
+        attribute: Option<&str>,
+        facts: &Facts,
+    ) -> String {
         let purpose = |term: &str| self.format(&format!("purpose-{term}"), None, &Facts::none());
         // A list shows each term next to its translation, since `--purpose` takes the term.
         let listed = |term: &str| {
@@ -261,7 +270,7 @@ impl Messages {
             "skip" if text.starts_with("import-skip-") => {
                 self.format(text, None, &facts.without(name))
             }
-            "why" | "detail" => system_reason(text).map(|id| self.text(id)),
+            "why" | "detail" => system_error_id(text).map(|id| self.text(id)),
             _ => None,
         };
         if let Some(translated) = translated {
@@ -269,7 +278,7 @@ impl Messages {
         }
 
         // The reader may type a `try` line into a shell.
-        if attribute == Some("try") && !COMMANDS.contains(&name) {
+        if attribute == Some("try") && !COMMAND_FACTS.contains(&name) {
             for_shell(&plain(text))
         } else {
             plain(text)
@@ -279,8 +288,8 @@ impl Messages {
 
 /// Adds the functions that the catalogues call.
 ///
-/// `SHELL($fact)` quotes a text for a shell. `SYSTEM()` selects advice that holds on one system
-/// only. `HIDE($bare-path)` is the command that makes `$path` private.
+/// `SHELL($fact)` quotes a text for a shell. `SYSTEM_ERRORS()` selects advice that holds on one
+/// system only. `HIDE($bare-path)` is the command that makes `$path` private.
 fn add_functions(bundle: &mut FluentBundle<FluentResource>) {
     bundle
         .add_function("SHELL", |facts, _| match facts {
@@ -294,7 +303,7 @@ fn add_functions(bundle: &mut FluentBundle<FluentResource>) {
     bundle
         .add_function("HIDE", |facts, _| match facts {
             [FluentValue::String(path)] => {
-                allod_platform::file::command_to_hide((**path).as_ref()).into()
+                allod_platform::file::command_to_make_private((**path).as_ref()).into()
             }
             _ => FluentValue::Error,
         })
@@ -302,7 +311,7 @@ fn add_functions(bundle: &mut FluentBundle<FluentResource>) {
 }
 
 /// Errors of the operating system, and the messages that translate them.
-const SYSTEM: [(io::ErrorKind, &str); 11] = [
+const SYSTEM_ERRORS: [(io::ErrorKind, &str); 11] = [
     (io::ErrorKind::NotFound, "system-not-there"),
     (io::ErrorKind::PermissionDenied, "system-not-allowed"),
     (io::ErrorKind::IsADirectory, "system-is-folder"),
@@ -317,7 +326,7 @@ const SYSTEM: [(io::ErrorKind, &str); 11] = [
 ];
 
 /// The message that translates the text of an operating system error.
-fn system_reason(text: &str) -> Option<&'static str> {
+fn system_error_id(text: &str) -> Option<&'static str> {
     if text.contains("connection closed before message completed") {
         return Some("system-hung-up");
     }
@@ -328,17 +337,17 @@ fn system_reason(text: &str) -> Option<&'static str> {
     let kind = number.map(|number| io::Error::from_raw_os_error(number).kind());
     let is_this_error =
         |known: io::ErrorKind| kind == Some(known) || text == io::Error::from(known).to_string();
-    SYSTEM
+    SYSTEM_ERRORS
         .iter()
         .find(|(known, _)| is_this_error(*known))
         .map(|(_, id)| *id)
 }
 
 /// These numbers identify rather than count, so they get no thousands separators.
-const PLACES: [&str; 6] = ["line", "last_line", "column", "item", "process", "port"];
+const UNGROUPED_NUMBERS: [&str; 6] = ["line", "last_line", "column", "item", "process", "port"];
 /// The facts that are already command lines. Every other text is quoted for a shell in a `try`
 /// line.
-const COMMANDS: [&str; 3] = ["help", "example", "lent"];
+const COMMAND_FACTS: [&str; 3] = ["help", "example", "lent"];
 
 /// The two lines in English, which JSON uses whatever the reader's language.
 #[must_use]
@@ -349,7 +358,7 @@ pub fn english(message: impl Into<Message>) -> (String, String) {
 /// Says where and why a part of a file was left out, from the id and the facts of its skip. Neither
 /// has a full stop.
 #[must_use]
-pub fn skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
+pub fn describe_skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
     let messages = Messages::of(lang);
     (
         messages.text(msg!("import-where", ..facts)),
@@ -358,20 +367,20 @@ pub fn skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
 }
 
 /// Formats a number of a message, with thousands separators if it is whole.
-fn grouped_number(value: &FluentValue, lang: Lang) -> Option<String> {
+fn format_fluent_number(value: &FluentValue, lang: Lang) -> Option<String> {
     let FluentValue::Number(number) = value else {
         return None;
     };
     let digits = number.as_string();
     Some(if digits.bytes().all(|b| b.is_ascii_digit()) {
-        grouped(&digits, lang)
+        group_thousands(&digits, lang)
     } else {
         digits.into_owned()
     })
 }
 
 /// Inserts a language's thousands separators into a whole number.
-fn grouped(digits: &str, lang: Lang) -> String {
+fn group_thousands(digits: &str, lang: Lang) -> String {
     let mut text = String::new();
     for (index, digit) in digits.char_indices() {
         if index > 0 && (digits.len() - index).is_multiple_of(3) {

@@ -12,7 +12,7 @@ use allod_api::MaybeTime;
 use allod_core::failure::Failure;
 use allod_formats::time_text;
 use allod_platform::sandbox::Stopped;
-use allod_protocol::model::{id::abridged, time::Timestamp};
+use allod_protocol::model::{id::abbreviate_ids, time::Timestamp};
 use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
 use maud::{Markup, PreEscaped, Render, html};
 use rust_decimal::Decimal;
@@ -20,8 +20,8 @@ use rust_decimal::Decimal;
 pub use self::current::locale;
 use crate::{
     Argument, Lang, Message, Messages,
-    currency::around,
-    grouped,
+    currency::currency_affixes,
+    group_thousands,
     letter_format::{long_date, month_name},
     plain,
 };
@@ -83,7 +83,7 @@ impl Locale {
     }
 
     /// The id of the variant of a message that fits this reader and screen, or else `id` itself.
-    fn variant(&self, id: String, output: Output) -> String {
+    fn variant_id(&self, id: String, output: Output) -> String {
         if self.for_company {
             let for_company = format!("{id}-shop");
             if self.has(&for_company) {
@@ -114,50 +114,50 @@ impl Locale {
     /// Renders a message.
     #[must_use]
     pub fn say(&self, message: impl Into<Message>) -> Markup {
-        PreEscaped(self.fill(message.into(), Output::Html))
+        PreEscaped(self.format(message.into(), Output::Html))
     }
 
     /// Returns a message as plain text, for titles, labels that are read aloud, and notifications.
     #[must_use]
     pub fn text(&self, message: impl Into<Message>) -> String {
-        self.fill(message.into(), Output::Text)
+        self.format(message.into(), Output::Text)
     }
 
     /// Formats a message. For HTML, its arguments are escaped first.
-    fn fill(&self, Message { id, mut facts }: Message, output: Output) -> String {
+    fn format(&self, Message { id, mut facts }: Message, output: Output) -> String {
         let is_html = output == Output::Html;
         for (_, argument) in &mut facts.0 {
             *argument = match argument {
-                Argument::Text(text) if is_html => abridged(text).render().into(),
+                Argument::Text(text) if is_html => abbreviate_ids(text).render().into(),
                 Argument::Name(name) if is_html => bdi(name).into(),
                 Argument::Time(time) => self.date(*time).into(),
                 _ => continue,
             };
         }
 
-        let id = self.variant(id, output);
+        let id = self.variant_id(id, output);
         self.messages().text(Message { id, facts })
     }
 
     /// A sentence about several companies.
-    pub fn about_all(&self, id: &str, peers: &[&str]) -> Markup {
-        let names = self.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
+    pub fn say_about_peers(&self, id: &str, peers: &[&str]) -> Markup {
+        let names = self.short_list(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
         self.say(msg!(id, peers = names, count = peers.len()))
     }
 
     /// Returns the first line of one of the terminal's messages as plain text, if the catalogue has
     /// it.
     #[must_use]
-    pub fn terminal(&self, message: impl Into<Message>) -> Option<String> {
+    pub fn terminal_line(&self, message: impl Into<Message>) -> Option<String> {
         let message = message.into();
         self.has(&message.id)
-            .then(|| abridged(&self.messages().two_lines(message).0))
+            .then(|| abbreviate_ids(&self.messages().two_lines(message).0))
     }
 
     /// Why the sandbox stopped reading a file, as plain text.
     #[must_use]
-    pub fn stopped(&self, file: &str, why: Stopped) -> String {
-        let failure = Failure::stopped(why, file);
+    pub fn stopped_text(&self, file: &str, why: Stopped) -> String {
+        let failure = Failure::from_stopped_reader(why, file);
         self.messages()
             .text(msg!(failure.id, ..failure.facts.into()))
     }
@@ -176,7 +176,7 @@ impl Locale {
 
     /// Works like [`Locale::list`], but shortens a long list to "a, b, c, d and 26 others".
     #[must_use]
-    pub fn some_of(&self, parts: &[Markup]) -> Markup {
+    pub fn short_list(&self, parts: &[Markup]) -> Markup {
         const NAMED: usize = 4;
         if parts.len() <= NAMED + 1 {
             return self.list(parts);
@@ -197,7 +197,7 @@ impl Locale {
         let (whole, fraction) = digits.split_at(digits.find('.').unwrap_or(digits.len()));
         format!(
             "{sign}{}{}",
-            grouped(whole, self.lang),
+            group_thousands(whole, self.lang),
             fraction.replace('.', self.lang.pick(".", ","))
         )
     }
@@ -219,7 +219,7 @@ impl Locale {
         let digits = amount.abs().normalize().to_string();
         let (whole, fraction) = digits.split_once('.').unwrap_or((&digits, ""));
         let digits = self.amount(format!("{whole}.{fraction:0<places$}").trim_end_matches('.'));
-        let [before, after] = around(self.lang, currency);
+        let [before, after] = currency_affixes(self.lang, currency);
         format!("{minus}{before}{digits}{after}")
     }
 
@@ -241,7 +241,7 @@ impl Locale {
     #[must_use]
     pub fn since(&self, time: Timestamp) -> String {
         if self.local_date(time) == Some(self.now.date()) {
-            self.text(msg!("page-since-time", time = self.clock(time)))
+            self.text(msg!("page-since-time", time = self.time_of_day(time)))
         } else {
             self.text(msg!("page-since", day = time))
         }
@@ -281,12 +281,12 @@ impl Locale {
 
     /// Works like [`Locale::date`] for a time in an answer. It is empty if there is none.
     pub fn day(&self, text: &(impl MaybeTime + ?Sized)) -> String {
-        time(text).map_or_else(String::new, |time| self.date(time))
+        timestamp_of(text).map_or_else(String::new, |time| self.date(time))
     }
 
     /// Formats the time of day as `09:12` or `9 h 12`.
     #[must_use]
-    pub fn clock(&self, time: Timestamp) -> String {
+    pub fn time_of_day(&self, time: Timestamp) -> String {
         let Some(time) = self.local(time) else {
             return String::new();
         };
@@ -306,7 +306,11 @@ impl Locale {
         let days_ago = self.now.date().duration_since(local.date()).as_hours() / 24;
         let messages = self.messages();
         match days_ago {
-            0 => format!("{}, {}", messages.text("page-today-word"), self.clock(time)),
+            0 => format!(
+                "{}, {}",
+                messages.text("page-today-word"),
+                self.time_of_day(time)
+            ),
             1 => messages.text("page-yesterday-word"),
             2..=6 => self.weekday(&local),
             _ => self.date_text(local.date()),
@@ -315,7 +319,7 @@ impl Locale {
 
     /// Works like [`Locale::moment`] for a time in an answer. It is empty if there is none.
     pub fn when(&self, at: &impl MaybeTime) -> String {
-        time(at).map_or_else(String::new, |at| self.moment(at))
+        timestamp_of(at).map_or_else(String::new, |at| self.moment(at))
     }
 
     fn weekday(&self, time: &ZonedDateTime) -> String {
@@ -350,7 +354,7 @@ impl Locale {
             return self.say("page-no-end");
         };
         if self.local_date(time) == Some(self.now.date()) {
-            self.say(msg!("page-until-time", time = self.clock(time)))
+            self.say(msg!("page-until-time", time = self.time_of_day(time)))
         } else {
             self.say(msg!("page-until", day = time))
         }
@@ -366,12 +370,12 @@ impl Locale {
     #[must_use]
     pub fn end_of_day(&self, day: &str) -> Option<Timestamp> {
         let now = time_text::from_jiff(self.now.timestamp())?;
-        time_text::parse_time(day, time_text::Meaning::Until, now, self.now.time_zone())
+        time_text::parse_time(day, time_text::TimeBound::Until, now, self.now.time_zone())
     }
 }
 
 /// The time in an answer, if it has one.
-pub fn time(text: &(impl MaybeTime + ?Sized)) -> Option<Timestamp> {
+pub fn timestamp_of(text: &(impl MaybeTime + ?Sized)) -> Option<Timestamp> {
     text.timestamp()
 }
 
@@ -382,7 +386,7 @@ pub fn bdi(name: &str) -> Markup {
 }
 
 /// A sentence that says what failed.
-pub fn late(sentence: impl Render) -> Markup {
+pub fn warning_span(sentence: impl Render) -> Markup {
     html! { span.late { (sentence) } }
 }
 

@@ -8,7 +8,10 @@ use allod_protocol::model::market::MarketUrl;
 
 /// The markets that serve single connections because an invitation named them, each with those
 /// peers' names.
-pub fn by_invitation(ours: &[MarketJson], peers: &[PeerJson]) -> BTreeMap<String, Vec<String>> {
+pub fn named_by_invitations(
+    ours: &[MarketJson],
+    peers: &[PeerJson],
+) -> BTreeMap<String, Vec<String>> {
     let mut named: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for peer in peers {
         for market in &peer.markets {
@@ -31,8 +34,8 @@ pub fn sells_at(ours: &[MarketJson], market: &str) -> bool {
 
 /// The names of the peers with whom we shared only this market `before` it was removed, and share
 /// none `after`.
-pub fn cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<String> {
-    let mut staying: BTreeSet<String> = still_read(after, market).into_iter().collect();
+pub fn peers_cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<String> {
+    let mut staying: BTreeSet<String> = peers_still_read(after, market).into_iter().collect();
     staying.extend(unheard(after, market));
     let alone = before
         .iter()
@@ -45,7 +48,7 @@ pub fn cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<Str
 
 /// The names of the peers whose box at a removed market stays, because their loans run. It leaves
 /// out the [`unheard`].
-pub fn still_read(peers: &[PeerJson], market: &str) -> Vec<String> {
+pub fn peers_still_read(peers: &[PeerJson], market: &str) -> Vec<String> {
     let sharing = peers
         .iter()
         .filter(|peer| peer.markets.iter().any(|shared| shared == market));

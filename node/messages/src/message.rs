@@ -68,13 +68,13 @@ impl Facts {
     /// Reads facts from a JSON object. A text in exactly the control API's time format becomes a
     /// time.
     #[must_use]
-    pub fn of_json(object: &Value) -> Self {
-        object.as_object().map_or_else(Self::none, Self::of_map)
+    pub fn from_json(object: &Value) -> Self {
+        object.as_object().map_or_else(Self::none, Self::from_map)
     }
 
     /// The same for the members of a JSON object.
     #[must_use]
-    pub fn of_map(object: &Map<String, Value>) -> Self {
+    pub fn from_map(object: &Map<String, Value>) -> Self {
         let mut facts = Self::none();
         for (name, value) in object {
             facts = facts.with(name.clone(), argument_from_json(value));
@@ -118,7 +118,7 @@ impl Facts {
 fn argument_from_json(value: &Value) -> Argument {
     if let Value::String(text) = value {
         return match time_text::parse_rfc3339(text) {
-            Some(time) if time_text::known_time(time) == *text => Argument::Time(time),
+            Some(time) if time_text::format_sortable(time) == *text => Argument::Time(time),
             _ => Argument::Text(text.clone()),
         };
     }

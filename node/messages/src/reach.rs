@@ -1,13 +1,13 @@
 //! A company's public address, as its owner would type it.
 
-use allod_protocol::model::address::dial_address;
+use allod_protocol::model::address::parse_multiaddr;
 
 /// The host and port of the first of these multiaddrs.
 #[must_use]
-pub fn place(addresses: &[String]) -> Option<String> {
+pub fn host_and_port(addresses: &[String]) -> Option<String> {
     let first = addresses.first()?;
     let host = first.split('/').nth(2)?;
-    let port = dial_address(first)?.port;
+    let port = parse_multiaddr(first)?.port;
     Some(if host.contains(':') {
         format!("[{host}]:{port}")
     } else {

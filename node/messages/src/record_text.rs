@@ -1,14 +1,14 @@
 //! Names and summarises a record, from its fields as the search index gives them.
 
-use allod_protocol::operations::customer_list::NUMBER;
+use allod_protocol::operations::customer_list::NUMBER_FIELD;
 use itertools::Itertools;
 use serde_json::Value;
 
-use crate::{locale::Locale, plain, things};
+use crate::{fields, locale::Locale, plain};
 
 /// Returns the summary beside a record's name: an amount with its day, or how to reach a person.
-pub fn beside(locale: &Locale, fields: &Value) -> String {
-    let value_of = |name: &str| things::value_named(locale, fields, name);
+pub fn record_summary(locale: &Locale, fields: &Value) -> String {
+    let value_of = |name: &str| fields::format_named_field(locale, fields, name);
     let number = text_in(fields, "amount")
         .parse()
         .or_else(|_| text_in(fields, "total").parse());
@@ -39,7 +39,7 @@ pub fn beside(locale: &Locale, fields: &Value) -> String {
 /// The text of one field, out of a record's fields as the search index gives them. It is empty if
 /// there is none.
 pub fn text_in(fields: &Value, name: &str) -> String {
-    let (_, value) = things::named(fields, name);
+    let (_, value) = fields::type_and_value(fields, name);
     match value {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
@@ -61,31 +61,39 @@ pub fn name_in(fields: &Value) -> String {
 
 /// What to call a record with such fields: its name, or else its kind and id.
 pub fn record_title(locale: &Locale, record: &str, fields: &Value) -> String {
-    let (kind, id, _) = things::parts(record);
+    let (kind, id, _) = fields::split_path(record);
     let name = name_in(fields);
     let title = match (kind, name.as_str()) {
         ("contact", name) if !name.is_empty() => name.to_owned(),
-        (_, name) if things::is_generated(id) => {
-            format!("{} {name}", things::kind_label(locale, kind))
+        (_, name) if fields::is_generated(id) => {
+            format!("{} {name}", fields::kind_label(locale, kind))
         }
-        (_, name) => format!("{} {id} {name}", things::kind_label(locale, kind)),
+        (_, name) => format!("{} {id} {name}", fields::kind_label(locale, kind)),
     };
-    things::shortened(&plain(title.trim()))
+    fields::shortened(&plain(title.trim()))
 }
 
 /// The values by which a company tells one customer's record from another's, in one line.
-pub fn telling_values(locale: &Locale, fields: &Value) -> String {
+pub fn distinguishing_values(locale: &Locale, fields: &Value) -> String {
     const FIELDS: [&str; 9] = [
-        NUMBER, "email", "phone", "street", "postcode", "city", "birthday", "date", "amount",
+        NUMBER_FIELD,
+        "email",
+        "phone",
+        "street",
+        "postcode",
+        "city",
+        "birthday",
+        "date",
+        "amount",
     ];
     let value_of = |name: &str| match name {
-        NUMBER | "postcode" | "phone" => plain(&text_in(fields, name)),
-        _ => things::value_named(locale, fields, name),
+        NUMBER_FIELD | "postcode" | "phone" => plain(&text_in(fields, name)),
+        _ => fields::format_named_field(locale, fields, name),
     };
     let line = FIELDS
         .into_iter()
         .map(value_of)
         .filter(|value| !value.is_empty())
         .join(" · ");
-    things::shortened(&line)
+    fields::shortened(&line)
 }

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use allod_api::{LetterJson, RequestJson, RequestState, Url, Word};
+use allod_api::{LetterJson, RequestJson, Url};
 
-use crate::{Lang, Messages, letters::wording, locale::Locale};
+use crate::{Lang, Messages, letters::wording, locale::Locale, request_state::state_id};
 
 /// The letter of a request. A phone has none, so its download leaves out their wording.
 pub fn letter_of(request: &RequestJson) -> Option<&LetterJson> {
@@ -23,7 +23,7 @@ pub fn subject(request: &RequestJson, lang: Lang) -> String {
 }
 
 /// The state of a request in one line.
-pub fn standing(locale: &Locale, request: &RequestJson) -> String {
+pub fn state_text(locale: &Locale, request: &RequestJson) -> String {
     if let Some(letter) = letter_of(request) {
         return wording::title(letter, locale.lang());
     }
@@ -33,22 +33,6 @@ pub fn standing(locale: &Locale, request: &RequestJson) -> String {
         peer = &request.who,
         day = last_day(locale, request)
     ))
-}
-
-/// The id of the sentence about a state that a request over Allod can have.
-pub(crate) fn state_id(state: &Word<RequestState>) -> String {
-    let id = match state.known() {
-        Some(RequestState::Waiting) => "page-request-is-waiting",
-        Some(RequestState::Extended) => "page-request-is-extended",
-        Some(RequestState::Overdue) => "page-request-is-overdue",
-        Some(RequestState::Answered) => "page-request-is-answered",
-        Some(RequestState::Partly) => "page-request-is-partly",
-        Some(RequestState::Refused) => "page-request-is-refused",
-        Some(RequestState::Withdrawn) => "page-request-is-withdrawn",
-        // A newer node's word has no message here, and is shown as this id.
-        _ => return format!("page-request-is-{state}"),
-    };
-    id.to_owned()
 }
 
 /// Formats the deadline, which is a day in UTC. Its noon is used, since that has the same date in
@@ -63,14 +47,14 @@ pub fn last_day(locale: &Locale, request: &RequestJson) -> String {
 
 /// The screen of a request.
 pub fn path(id: &str) -> String {
-    Url::new("/requests").part(id).as_str().to_owned()
+    Url::new("/requests").segment(id).as_str().to_owned()
 }
 
 /// Returns the path of the screen that sends a company the correct values of a record.
 pub fn correct_path(who: &str, record: &str) -> String {
     Url::new("/requests/correct")
-        .with("who", who)
-        .with("record", record)
+        .with_param("who", who)
+        .with_param("record", record)
         .as_str()
         .to_owned()
 }

@@ -17,7 +17,7 @@ pub fn category(lang: Lang, word: &str) -> String {
 }
 
 /// The answers that a wish shares, each as its label and its value.
-pub fn tells(lang: Lang, wish: &IntentJson) -> Vec<(String, String)> {
+pub fn shared_answers(lang: Lang, wish: &IntentJson) -> Vec<(String, String)> {
     let mut described = Vec::new();
     for (path, value) in &wish.tells {
         if let Some(answer) = ComputedAnswer::parse(path) {
@@ -76,7 +76,7 @@ pub fn price(lang: Lang, file: &Value) -> String {
 }
 
 /// In a word or two, where an offer stands.
-pub fn state(lang: Lang, offer: &OwnOfferJson) -> String {
+pub fn state_text(lang: Lang, offer: &OwnOfferJson) -> String {
     let is_leaving = offer.is_taken_down() && offer.state == OfferDelivery::Queued;
     let id = match (&offer.ended, &offer.state) {
         (Some(_), _) if is_leaving => "offers-state-leaving",
@@ -97,7 +97,7 @@ pub fn state(lang: Lang, offer: &OwnOfferJson) -> String {
 }
 
 /// Who has an offer and who lacks it, in sentences.
-pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
+pub fn delivery_sentences(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     let messages = Messages::of(lang);
     if offer.closed {
         let id = if offer.peer.is_some() {

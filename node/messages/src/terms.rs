@@ -19,7 +19,7 @@ pub fn receipt_id(receipt: &Value) -> &str {
 }
 
 /// The items of a JSON array. Anything else has none.
-fn list(member: &Value) -> &[Value] {
+fn items_of(member: &Value) -> &[Value] {
     member.as_array().map_or(&[], Vec::as_slice)
 }
 
@@ -55,7 +55,7 @@ impl ReceiptText {
         self.add_labelled("receipt-holder", holder);
         self.add_labelled("receipt-what", &personal_data(process));
         // The first recipient is the holder itself.
-        for recipient in list(&process["dpv:hasRecipient"]).iter().skip(1) {
+        for recipient in items_of(&process["dpv:hasRecipient"]).iter().skip(1) {
             let name = recipient["dpv:hasName"].as_text();
             let site = recipient["domain"].as_text();
             let value = format!("{name} ({site}), {}", personal_data(recipient));
@@ -78,8 +78,8 @@ impl ReceiptText {
         self.add_blank_line();
         self.lines.push(messages.text("receipt-terms"));
 
-        for (clause, number) in list(&agreement["clauses"]).iter().zip(1..) {
-            let sentences = list(&clause["sentences"])
+        for (clause, number) in items_of(&agreement["clauses"]).iter().zip(1..) {
+            let sentences = items_of(&clause["sentences"])
                 .iter()
                 .sorted_by_key(|sentence| sentence["dct:language"] != messages.lang().as_str());
             let mut versions = Vec::new();
@@ -96,7 +96,7 @@ impl ReceiptText {
 
     /// Adds the notes about what the receipt proves.
     fn add_notes(&mut self, receipt: &Value) {
-        for note in list(&receipt["dct:description"]) {
+        for note in items_of(&receipt["dct:description"]) {
             if note["@language"] == self.messages.lang().as_str() {
                 self.add_blank_line();
                 self.lines.push(plain(note["@value"].as_text()));
@@ -113,7 +113,7 @@ impl ReceiptText {
         self.add_labelled("receipt-text-hash", agreement["textHash"].as_text());
         self.add_labelled("receipt-salt", agreement["salt"].as_text());
 
-        for signature in list(&receipt["signatures"]) {
+        for signature in items_of(&receipt["signatures"]) {
             let by = messages.text(format!("receipt-by-{}", signature["by"].as_text()));
             let about = messages.text(format!("receipt-about-{}", signature["about"].as_text()));
             self.add_blank_line();
@@ -152,7 +152,7 @@ impl ReceiptText {
 
 /// The selectors that a process or a recipient gets, separated by commas.
 fn personal_data(owner: &Value) -> String {
-    list(&owner["dpv:hasPersonalData"])
+    items_of(&owner["dpv:hasPersonalData"])
         .iter()
         .map(|data| data["dct:identifier"].as_text())
         .join(", ")

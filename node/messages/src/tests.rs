@@ -69,7 +69,7 @@ fn each_refusal_has_two_lines_in_both_languages_made_of_facts_that_it_has() {
 fn each_line_of_a_listing_stands_in_both_languages_made_of_facts_that_it_has() {
     for lang in Lang::iter() {
         let used = facts_used(lang);
-        for (id, facts) in allod_protocol::operations::view::lines() {
+        for (id, facts) in allod_protocol::operations::view::message_ids() {
             let wanted = used.get(*id).cloned().unwrap_or_default();
             assert!(Messages::of(lang).has(id), "{lang:?} lacks {id}");
             let unknown: Vec<_> = wanted
@@ -193,7 +193,7 @@ fn whoever_types_the_words_is_told_in_french_too_which_one_is_wrong() {
 
 #[test]
 fn each_group_of_payments_has_a_name_in_both_languages() {
-    for group in allod_finance::groups() {
+    for group in allod_finance::all_groups() {
         assert!(
             Lang::iter().all(|lang| Messages::of(lang).has(&format!("insights-group-{group}"))),
             "{group}"
@@ -251,7 +251,7 @@ fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
 
     // The shared frame recognises this refusal, which only a company's shards give.
     named.remove("node-gateway-shard-away");
-    for source in Lang::iter().map(phones_source) {
+    for source in Lang::iter().map(phone_source) {
         assert!(fluent::FluentResource::try_new(source.to_owned()).is_ok());
         let has = BTreeSet::from_iter(
             source
@@ -455,7 +455,7 @@ fn a_line_of_the_log_about_an_unknown_loan_has_no_hole() {
 
 #[test]
 fn a_time_among_the_facts_is_shown_as_one_whatever_it_is_called() {
-    let facts = Facts::of_json(
+    let facts = Facts::from_json(
         &serde_json::json!({ "due": "1970-01-01T00:00:01.000Z", "cell": "1970-01-01T00:00:01Z" }),
     );
     assert_eq!(
@@ -594,7 +594,7 @@ fn names_in_what_to_try_are_quoted_for_a_shell() {
 #[test]
 fn the_language_is_the_first_that_the_environment_names() {
     let lang = |pairs: &[(&str, &str)]| {
-        Lang::of_environment(|name| {
+        Lang::from_environment(|name| {
             pairs
                 .iter()
                 .find(|pair| pair.0 == name)

@@ -33,25 +33,25 @@ impl DateOrder {
 
 /// Reads a value of this type as it is typed in this language.
 #[must_use]
-pub fn read(expected: Type, text: &str, lang: Lang) -> Option<Value> {
-    Value::parse(expected, &written(expected, text, lang)?).ok()
+pub fn parse_value(expected: Type, text: &str, lang: Lang) -> Option<Value> {
+    Value::parse(expected, &normalise(expected, text, lang)?).ok()
 }
 
 /// Converts typed text to the form that [`Value::parse`] reads. Text that has this form already may
 /// give `None`.
 #[must_use]
-pub fn written(expected: Type, text: &str, lang: Lang) -> Option<String> {
+pub fn normalise(expected: Type, text: &str, lang: Lang) -> Option<String> {
     let text = text.trim();
     match expected {
-        Type::Boolean => boolean(text, lang).map(str::to_owned),
-        Type::Date => date(text, DateOrder::usual_in(lang)),
-        Type::Instant => moment(text, lang),
-        Type::Integer | Type::Decimal => number(text, lang),
+        Type::Boolean => normalise_boolean(text, lang).map(str::to_owned),
+        Type::Date => normalise_date(text, DateOrder::usual_in(lang)),
+        Type::Instant => normalise_instant(text, lang),
+        Type::Integer | Type::Decimal => normalise_number(text, lang),
         _ => None,
     }
 }
 
-fn boolean(text: &str, lang: Lang) -> Option<&'static str> {
+fn normalise_boolean(text: &str, lang: Lang) -> Option<&'static str> {
     let yes = lang.pick(["yes", "y"], ["oui", "vrai"]);
     let no = lang.pick(["no", "n"], ["non", "faux"]);
     let text = text.to_lowercase();
@@ -66,8 +66,8 @@ fn boolean(text: &str, lang: Lang) -> Option<&'static str> {
 
 /// Converts a date from a form that asks for the day first, and shows afterwards what it has read.
 #[must_use]
-pub fn day_first(text: &str) -> Option<String> {
-    date(text, DateOrder::DayFirst)
+pub fn normalise_day_first(text: &str) -> Option<String> {
+    normalise_date(text, DateOrder::DayFirst)
 }
 
 /// The text in small letters and without accents.
@@ -83,7 +83,7 @@ fn is_digits(text: &str) -> bool {
 }
 
 /// Converts `31/12/2026`, `1er mars 1984` or `March 17, 1984`. A year needs all four digits.
-fn date(text: &str, order: DateOrder) -> Option<String> {
+fn normalise_date(text: &str, order: DateOrder) -> Option<String> {
     if text.len() > DATE_MAX_BYTES {
         return None;
     }
@@ -137,17 +137,17 @@ fn month_named(word: &str) -> Option<u8> {
 }
 
 /// Converts `17 March 2026, 09:30` or `17/03/2026, 9 h 30`, in this computer's time zone.
-fn moment(text: &str, lang: Lang) -> Option<String> {
+fn normalise_instant(text: &str, lang: Lang) -> Option<String> {
     let (day, clock) = text.rsplit_once(',')?;
     let (hour, minute) = clock.split([':', 'h']).map(str::trim).collect_tuple()?;
-    let day = date(day, DateOrder::usual_in(lang))?;
+    let day = normalise_date(day, DateOrder::usual_in(lang))?;
     let local: DateTime = format!("{day}T{hour:0>2}:{minute}").parse().ok()?;
     Some(TimeZone::system().to_timestamp(local).ok()?.to_string())
 }
 
 /// Converts `1 234,50`, `1,234.50` or `15,50`. The other language's decimal sign is refused where
 /// it could separate thousands, as in a French `1.234`.
-fn number(text: &str, lang: Lang) -> Option<String> {
+fn normalise_number(text: &str, lang: Lang) -> Option<String> {
     let (sign, digits) = split_sign(text);
     let (own_point, other_point) = lang.pick(('.', ','), (',', '.'));
     let may_be_thousands = digits
@@ -155,9 +155,9 @@ fn number(text: &str, lang: Lang) -> Option<String> {
         .is_some_and(|(whole, rest)| rest.len() == 3 && is_digits(rest) && !whole.starts_with('0'));
     let normalised = match (may_be_thousands, lang) {
         (true, Lang::French) => None,
-        (true, Lang::English) => ungrouped(digits, own_point, other_point),
-        (false, _) => ungrouped(digits, own_point, other_point)
-            .or_else(|| ungrouped(digits, other_point, own_point)),
+        (true, Lang::English) => remove_grouping(digits, own_point, other_point),
+        (false, _) => remove_grouping(digits, own_point, other_point)
+            .or_else(|| remove_grouping(digits, other_point, own_point)),
     };
     Some(format!("{sign}{}", normalised?))
 }
@@ -174,7 +174,7 @@ fn split_sign(text: &str) -> (&'static str, &str) {
 ///
 /// Digits must be grouped by threes, with spaces or with `separator`, or not at all. No thousands
 /// begin with a zero.
-fn ungrouped(digits: &str, point: char, separator: char) -> Option<String> {
+fn remove_grouping(digits: &str, point: char, separator: char) -> Option<String> {
     let (whole, fraction) = match digits.split_once(point) {
         Some((whole, fraction)) => (whole, Some(fraction)),
         None => (digits, None),
@@ -204,7 +204,7 @@ fn ungrouped(digits: &str, point: char, separator: char) -> Option<String> {
 
 /// Converts a number that may have a currency's sign or code beside it, as a bill prints it.
 #[must_use]
-pub fn amount(typed: &str, lang: Lang) -> Option<String> {
+pub fn normalise_amount(typed: &str, lang: Lang) -> Option<String> {
     let (sign, rest) = split_sign(typed.trim());
     let is_code =
         |word: &str| word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
@@ -213,7 +213,7 @@ pub fn amount(typed: &str, lang: Lang) -> Option<String> {
         _ => rest,
     };
     let digits = rest.trim_matches(|letter: char| letter.is_whitespace() || "€$£".contains(letter));
-    number(&format!("{sign}{digits}"), lang)
+    normalise_number(&format!("{sign}{digits}"), lang)
 }
 
 #[cfg(test)]
@@ -282,11 +282,11 @@ mod tests {
             (Lang::French, Type::Text, "62,5", None),
         ] {
             assert_eq!(
-                written(expected, text, lang).as_deref(),
+                normalise(expected, text, lang).as_deref(),
                 form,
                 "{lang:?}: {text}"
             );
         }
-        assert_eq!(read(Type::Date, "31/02/2026", Lang::French), None);
+        assert_eq!(parse_value(Type::Date, "31/02/2026", Lang::French), None);
     }
 }

@@ -36,11 +36,11 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
     let on_screen = |code: String, name: &str| code.replace(&format!("{name}(\""), "screen.say(\"");
     let functions = [
         "translate",
-        "say",
-        "say_apart",
-        "say_with_try",
-        "notice",
-        "remark",
+        "print_message",
+        "print_paragraph",
+        "print_with_hint",
+        "eprint_message",
+        "eprint_unless_json",
     ];
 
     let code = code

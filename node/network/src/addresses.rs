@@ -13,7 +13,7 @@ use std::{
     time::Instant,
 };
 
-use allod_platform::bucket::{Bucket, Pace};
+use allod_platform::bucket::{Bucket, Rate};
 use libp2p::Multiaddr;
 
 use crate::{Origin, limits, reach};
@@ -24,7 +24,7 @@ pub(super) struct Subnet(IpAddr);
 
 impl Subnet {
     /// Returns `None` unless the multiaddr begins with an IP address.
-    pub(super) fn of(address: &Multiaddr) -> Option<Self> {
+    pub(super) fn from_multiaddr(address: &Multiaddr) -> Option<Self> {
         prefix(address, 64).map(Self)
     }
 }
@@ -38,7 +38,7 @@ pub(super) fn origin(address: &Multiaddr) -> Option<Origin> {
 
 /// The IPv4 address with which a multiaddr begins, or this many leading bits of its IPv6 address.
 fn prefix(address: &Multiaddr, ipv6_bits: u32) -> Option<IpAddr> {
-    Some(match reach::ip(address)?.to_canonical() {
+    Some(match reach::ip_of(address)?.to_canonical() {
         IpAddr::V6(address) => {
             Ipv6Addr::from_bits(address.to_bits() & !(u128::MAX >> ipv6_bits)).into()
         }
@@ -47,50 +47,52 @@ fn prefix(address: &Multiaddr, ipv6_bits: u32) -> Option<IpAddr> {
 }
 
 /// The token buckets of the addresses that strangers recently connected from.
-pub(super) struct Addresses {
-    each: Pace,
-    known: HashMap<Subnet, Bucket>,
-    together: Bucket,
+pub(super) struct AddressLimiter {
+    pace_per_subnet: Rate,
+    buckets: HashMap<Subnet, Bucket>,
+    total: Bucket,
 }
 
-impl Addresses {
-    pub(super) fn new(pace_per_subnet: Pace, total_pace: Pace, now: Instant) -> Self {
+impl AddressLimiter {
+    pub(super) fn new(pace_per_subnet: Rate, total_pace: Rate, now: Instant) -> Self {
         Self {
-            each: pace_per_subnet,
-            known: HashMap::new(),
-            together: Bucket::full(total_pace, now),
+            pace_per_subnet,
+            buckets: HashMap::new(),
+            total: Bucket::full(total_pace, now),
         }
     }
 
     fn bucket(&mut self, subnet: Subnet, now: Instant) -> &mut Bucket {
-        if self.known.len() >= limits::ADDRESSES_KNOWN && !self.known.contains_key(&subnet) {
-            self.make_room(now);
+        if self.buckets.len() >= limits::TRACKED_ADDRESSES_MAX
+            && !self.buckets.contains_key(&subnet)
+        {
+            self.evict(now);
         }
-        self.known
+        self.buckets
             .entry(subnet)
-            .or_insert_with(|| Bucket::full(self.each, now))
+            .or_insert_with(|| Bucket::full(self.pace_per_subnet, now))
     }
 
     /// Evicts all full buckets, which equal new ones. If none is full, it evicts the fullest.
-    fn make_room(&mut self, now: Instant) {
-        self.known.retain(|_, bucket| !bucket.is_full(now));
-        if self.known.len() >= limits::ADDRESSES_KNOWN {
+    fn evict(&mut self, now: Instant) {
+        self.buckets.retain(|_, bucket| !bucket.is_full(now));
+        if self.buckets.len() >= limits::TRACKED_ADDRESSES_MAX {
             let fullest = self
-                .known
+                .buckets
                 .iter()
                 .max_by(|(_, a), (_, b)| a.tokens().total_cmp(&b.tokens()));
             if let Some((&subnet, _)) = fullest {
-                self.known.remove(&subnet);
+                self.buckets.remove(&subnet);
             }
         }
     }
 
     /// Whether a caller from this address may begin a handshake.
     pub(super) fn admit(&mut self, subnet: Subnet, now: Instant) -> bool {
-        if !self.bucket(subnet, now).take(now) {
+        if !self.bucket(subnet, now).try_take(now) {
             return false;
         }
-        let admitted = self.together.take(now);
+        let admitted = self.total.try_take(now);
         if !admitted {
             self.bucket(subnet, now).refund();
         }
@@ -99,15 +101,16 @@ impl Addresses {
 
     /// Refunds the tokens of a caller that proved to be a paired peer.
     pub(super) fn refund(&mut self, subnet: Subnet) {
-        if let Some(bucket) = self.known.get_mut(&subnet) {
+        if let Some(bucket) = self.buckets.get_mut(&subnet) {
             bucket.refund();
         }
-        self.together.refund();
+        self.total.refund();
     }
 
     /// Penalises an address whose stranger broke a rule.
-    pub(super) fn fine(&mut self, subnet: Subnet, now: Instant) {
-        self.bucket(subnet, now).fine(limits::ADDRESS_FINE, now);
+    pub(super) fn penalize(&mut self, subnet: Subnet, now: Instant) {
+        self.bucket(subnet, now)
+            .penalize(limits::ADDRESS_PENALTY_TOKENS, now);
     }
 }
 
@@ -118,23 +121,23 @@ mod tests {
     use super::*;
 
     fn subnet(address: &str) -> Option<Subnet> {
-        Subnet::of(&address.parse().unwrap())
+        Subnet::from_multiaddr(&address.parse().unwrap())
     }
 
     fn numbered(number: usize) -> Subnet {
         Subnet(Ipv6Addr::from_bits((number as u128) << 64).into())
     }
 
-    fn addresses() -> Addresses {
-        let each = Pace {
+    fn addresses() -> AddressLimiter {
+        let each = Rate {
             burst: limits::ADDRESS_CONNECTIONS_BURST,
             per_second: limits::ADDRESS_CONNECTIONS_PER_SECOND,
         };
-        let together = Pace {
+        let together = Rate {
             burst: limits::NEWCOMERS_BURST,
             per_second: limits::NEWCOMERS_PER_SECOND,
         };
-        Addresses::new(each, together, Instant::now())
+        AddressLimiter::new(each, together, Instant::now())
     }
 
     #[test]
@@ -198,15 +201,15 @@ mod tests {
         let good = numbered(2);
         assert!(addresses.admit(bad, now));
 
-        addresses.fine(bad, now);
+        addresses.penalize(bad, now);
         assert!(!addresses.admit(bad, now) && addresses.admit(good, now));
         // Fines don't add up, so it waits only as long as for one.
         for _ in 0..100 {
-            addresses.fine(bad, now);
+            addresses.penalize(bad, now);
         }
 
         let wait = Duration::from_secs(
-            (limits::ADDRESS_FINE / limits::ADDRESS_CONNECTIONS_PER_SECOND).into(),
+            (limits::ADDRESS_PENALTY_TOKENS / limits::ADDRESS_CONNECTIONS_PER_SECOND).into(),
         );
         assert!(!addresses.admit(bad, now + wait - Duration::from_millis(10)));
         assert!(addresses.admit(bad, now + wait + Duration::from_secs(1)));
@@ -235,19 +238,19 @@ mod tests {
     fn the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay() {
         let mut addresses = addresses();
         let now = Instant::now();
-        addresses.fine(numbered(0), now);
-        for number in 1..limits::ADDRESSES_KNOWN * 2 {
-            addresses.together.refund();
+        addresses.penalize(numbered(0), now);
+        for number in 1..limits::TRACKED_ADDRESSES_MAX * 2 {
+            addresses.total.refund();
             assert!(addresses.admit(numbered(number), now));
-            assert!(addresses.known.len() <= limits::ADDRESSES_KNOWN);
+            assert!(addresses.buckets.len() <= limits::TRACKED_ADDRESSES_MAX);
         }
         assert!(
-            addresses.known.contains_key(&numbered(0)),
+            addresses.buckets.contains_key(&numbered(0)),
             "nobody washes off a fine with addresses"
         );
 
         let much_later = now + Duration::from_secs(3_600);
         assert!(addresses.admit(numbered(1_000_000), much_later));
-        assert_eq!(addresses.known.len(), 1, "all others are as new");
+        assert_eq!(addresses.buckets.len(), 1, "all others are as new");
     }
 }

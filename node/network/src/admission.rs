@@ -16,7 +16,7 @@ use std::{
     time::Instant,
 };
 
-use allod_platform::bucket::Pace;
+use allod_platform::bucket::Rate;
 use libp2p::{
     Multiaddr, PeerId,
     core::{Endpoint, transport::PortUse},
@@ -27,7 +27,7 @@ use libp2p::{
 };
 
 use crate::{
-    addresses::{Addresses, Subnet},
+    addresses::{AddressLimiter, Subnet},
     limits,
     streams::RateLimits,
 };
@@ -35,7 +35,7 @@ use crate::{
 /// The limit that was reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the connection limit {self:?} is reached")]
-pub(super) enum Full {
+pub(super) enum LimitReached {
     PendingIn,
     PendingOut,
     StrangersIn,
@@ -48,7 +48,7 @@ pub(super) enum Full {
 
 /// The connection limits. Tests lower them, so that they need few sockets.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Seats {
+pub(super) struct ConnectionLimits {
     pub(super) pending_in: usize,
     pub(super) pending_out: usize,
     pub(super) strangers_in: usize,
@@ -58,16 +58,16 @@ pub(super) struct Seats {
     pub(super) per_peer: usize,
     pub(super) per_address: usize,
     /// The rate of connections from one address.
-    pub(super) address: Pace,
+    pub(super) address: Rate,
     /// The rate of connections from all strangers.
-    pub(super) newcomers: Pace,
+    pub(super) newcomers: Rate,
     /// The rate of streams on a stranger's connection.
-    pub(super) streams: Pace,
+    pub(super) streams: Rate,
     /// The rate of hints from all neighbours.
-    pub(super) hints: Pace,
+    pub(super) hints: Rate,
 }
 
-impl Default for Seats {
+impl Default for ConnectionLimits {
     fn default() -> Self {
         Self {
             pending_in: limits::PENDING_IN,
@@ -78,19 +78,19 @@ impl Default for Seats {
             all: limits::CONNECTIONS_ALL,
             per_peer: limits::CONNECTIONS_PER_PEER,
             per_address: limits::STRANGERS_PER_ADDRESS,
-            address: Pace {
+            address: Rate {
                 burst: limits::ADDRESS_CONNECTIONS_BURST,
                 per_second: limits::ADDRESS_CONNECTIONS_PER_SECOND,
             },
-            newcomers: Pace {
+            newcomers: Rate {
                 burst: limits::NEWCOMERS_BURST,
                 per_second: limits::NEWCOMERS_PER_SECOND,
             },
-            streams: Pace {
+            streams: Rate {
                 burst: limits::STRANGER_STREAMS_BURST,
                 per_second: limits::STRANGER_STREAMS_PER_SECOND,
             },
-            hints: Pace {
+            hints: Rate {
                 burst: limits::HINTS_ALL_BURST,
                 per_second: limits::HINTS_ALL_PER_SECOND,
             },
@@ -98,12 +98,12 @@ impl Default for Seats {
     }
 }
 
-impl Seats {
+impl ConnectionLimits {
     /// Creates the state that admission shares with the transports.
-    pub(super) fn rates(&self, now: Instant) -> RateLimits {
+    pub(super) fn rate_limits(&self, now: Instant) -> RateLimits {
         RateLimits::new(
             self.streams,
-            Addresses::new(self.address, self.newcomers, now),
+            AddressLimiter::new(self.address, self.newcomers, now),
         )
     }
 }
@@ -113,13 +113,13 @@ struct Connection {
     role: Endpoint,
     subnet: Option<Subnet>,
     /// Whether it took a token from its address that has not been refunded.
-    drawn: bool,
+    holds_token: bool,
 }
 
 #[derive(Default)]
 struct PeerConnections {
     connections: HashMap<ConnectionId, Connection>,
-    protected: bool,
+    is_protected: bool,
 }
 
 impl PeerConnections {
@@ -127,11 +127,11 @@ impl PeerConnections {
     fn refund(&mut self, rates: &RateLimits) {
         for connection in self.connections.values_mut() {
             if let Some(subnet) = connection.subnet
-                && connection.drawn
+                && connection.holds_token
             {
                 rates.lock().addresses.refund(subnet);
             }
-            connection.drawn = false;
+            connection.holds_token = false;
         }
     }
 }
@@ -140,7 +140,7 @@ impl PeerConnections {
 pub(super) struct Admission {
     /// Whether anybody may begin a handshake with us.
     pub(super) is_open: bool,
-    seats: Seats,
+    limits: ConnectionLimits,
     rates: RateLimits,
     pending_in: HashSet<ConnectionId>,
     pending_out: HashSet<ConnectionId>,
@@ -150,10 +150,10 @@ pub(super) struct Admission {
 }
 
 impl Admission {
-    pub(super) fn new(seats: Seats, rates: RateLimits) -> Self {
+    pub(super) fn new(seats: ConnectionLimits, rates: RateLimits) -> Self {
         Self {
             is_open: true,
-            seats,
+            limits: seats,
             rates,
             pending_in: HashSet::new(),
             pending_out: HashSet::new(),
@@ -165,34 +165,34 @@ impl Admission {
     /// Stops counting a connected peer as a stranger, until its last connection ends.
     pub(super) fn protect(&mut self, peer: &PeerId) {
         if let Some(known) = self.peers.get_mut(peer) {
-            known.protected = true;
+            known.is_protected = true;
             self.rates.lock().proven.insert(*peer);
             known.refund(&self.rates);
         }
     }
 
     /// Penalises the address of a connected stranger that broke a rule.
-    pub(super) fn fine(&self, peer: &PeerId) {
+    pub(super) fn penalize(&self, peer: &PeerId) {
         let Some(peer) = self.peers.get(peer) else {
             return;
         };
         let mut connections = peer.connections.values();
         if let Some(subnet) = connections.find_map(|connection| connection.subnet) {
-            self.rates.lock().addresses.fine(subnet, Instant::now());
+            self.rates.lock().addresses.penalize(subnet, Instant::now());
         }
     }
 
     /// Counts the connections of strangers that match a predicate.
-    fn strangers(&self, predicate: impl Fn(&Connection) -> bool) -> usize {
+    fn count_stranger_connections(&self, predicate: impl Fn(&Connection) -> bool) -> usize {
         self.peers
             .values()
-            .filter(|peer| !peer.protected)
+            .filter(|peer| !peer.is_protected)
             .flat_map(|peer| peer.connections.values())
             .filter(|connection| predicate(connection))
             .count()
     }
 
-    fn connections(&self) -> usize {
+    fn connection_count(&self) -> usize {
         self.peers.values().map(|peer| peer.connections.len()).sum()
     }
 
@@ -211,44 +211,61 @@ impl Admission {
     }
 
     /// Checks that another connection of this peer is within all limits. `role` is our own.
-    fn seat(&mut self, peer: &PeerId, role: Endpoint, subnet: Option<Subnet>) -> Result<(), Full> {
-        if !self.peers.contains_key(peer) && self.connections() >= self.seats.all {
+    fn check_limits(
+        &mut self,
+        peer: &PeerId,
+        role: Endpoint,
+        subnet: Option<Subnet>,
+    ) -> Result<(), LimitReached> {
+        if !self.peers.contains_key(peer) && self.connection_count() >= self.limits.all {
             self.evict_spare();
         }
 
         let known = self.peers.get(peer);
         let peer_connections = known.map_or(0, |peer| peer.connections.len());
-        require_below(peer_connections, self.seats.per_peer, Full::PerPeer)?;
-        require_below(self.connections(), self.seats.all, Full::All)?;
-        if known.is_some_and(|peer| peer.protected) {
+        require_below(
+            peer_connections,
+            self.limits.per_peer,
+            LimitReached::PerPeer,
+        )?;
+        require_below(self.connection_count(), self.limits.all, LimitReached::All)?;
+        if known.is_some_and(|peer| peer.is_protected) {
             return Ok(());
         }
 
-        let inbound = self.strangers(|connection| connection.role == Endpoint::Listener);
-        let outbound = self.strangers(|connection| connection.role == Endpoint::Dialer);
+        let inbound =
+            self.count_stranger_connections(|connection| connection.role == Endpoint::Listener);
+        let outbound =
+            self.count_stranger_connections(|connection| connection.role == Endpoint::Dialer);
         match role {
             Endpoint::Listener => {
-                require_below(inbound, self.seats.strangers_in, Full::StrangersIn)?;
-                let from_subnet = self.strangers(|connection| {
+                require_below(inbound, self.limits.strangers_in, LimitReached::StrangersIn)?;
+                let from_subnet = self.count_stranger_connections(|connection| {
                     connection.role == Endpoint::Listener
                         && subnet.is_some()
                         && connection.subnet == subnet
                 });
-                require_below(from_subnet, self.seats.per_address, Full::PerAddress)?;
+                require_below(
+                    from_subnet,
+                    self.limits.per_address,
+                    LimitReached::PerAddress,
+                )?;
             }
-            Endpoint::Dialer => {
-                require_below(outbound, self.seats.strangers_out, Full::StrangersOut)?
-            }
+            Endpoint::Dialer => require_below(
+                outbound,
+                self.limits.strangers_out,
+                LimitReached::StrangersOut,
+            )?,
         }
         require_below(
             inbound + outbound,
-            self.seats.strangers_all,
-            Full::StrangersAll,
+            self.limits.strangers_all,
+            LimitReached::StrangersAll,
         )
     }
 }
 
-fn require_below(count: usize, limit: usize, error: Full) -> Result<(), Full> {
+fn require_below(count: usize, limit: usize, error: LimitReached) -> Result<(), LimitReached> {
     if count < limit { Ok(()) } else { Err(error) }
 }
 
@@ -262,8 +279,8 @@ impl NetworkBehaviour for Admission {
         _: &Multiaddr,
         _: &Multiaddr,
     ) -> Result<(), ConnectionDenied> {
-        if !self.is_open || self.pending_in.len() >= self.seats.pending_in {
-            return Err(ConnectionDenied::new(Full::PendingIn));
+        if !self.is_open || self.pending_in.len() >= self.limits.pending_in {
+            return Err(ConnectionDenied::new(LimitReached::PendingIn));
         }
         self.pending_in.insert(id);
         Ok(())
@@ -277,7 +294,7 @@ impl NetworkBehaviour for Admission {
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.pending_in.remove(&id);
-        self.seat(&peer, Endpoint::Listener, Subnet::of(remote))
+        self.check_limits(&peer, Endpoint::Listener, Subnet::from_multiaddr(remote))
             .map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }
@@ -289,8 +306,8 @@ impl NetworkBehaviour for Admission {
         _: &[Multiaddr],
         _: Endpoint,
     ) -> Result<Vec<Multiaddr>, ConnectionDenied> {
-        if self.pending_out.len() >= self.seats.pending_out {
-            return Err(ConnectionDenied::new(Full::PendingOut));
+        if self.pending_out.len() >= self.limits.pending_out {
+            return Err(ConnectionDenied::new(LimitReached::PendingOut));
         }
         self.pending_out.insert(id);
         Ok(Vec::new())
@@ -305,7 +322,7 @@ impl NetworkBehaviour for Admission {
         _: PortUse,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.pending_out.remove(&id);
-        self.seat(&peer, Endpoint::Dialer, None)
+        self.check_limits(&peer, Endpoint::Dialer, None)
             .map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }
@@ -315,14 +332,14 @@ impl NetworkBehaviour for Admission {
             FromSwarm::ConnectionEstablished(established) => {
                 let connection = Connection {
                     role: established.endpoint.to_endpoint(),
-                    subnet: Subnet::of(established.endpoint.get_remote_address()),
-                    drawn: established.endpoint.is_listener(),
+                    subnet: Subnet::from_multiaddr(established.endpoint.get_remote_address()),
+                    holds_token: established.endpoint.is_listener(),
                 };
                 let peer = self.peers.entry(established.peer_id).or_default();
                 peer.connections
                     .insert(established.connection_id, connection);
 
-                if peer.protected {
+                if peer.is_protected {
                     peer.refund(&self.rates);
                 }
             }
@@ -371,35 +388,41 @@ mod tests {
 
     #[test]
     fn a_peer_that_moves_needs_no_strangers_seat_beside_its_dying_connection() {
-        let seats = Seats {
+        let seats = ConnectionLimits {
             strangers_in: 1,
-            ..Seats::default()
+            ..ConnectionLimits::default()
         };
-        let mut admission = Admission::new(seats, seats.rates(Instant::now()));
+        let mut admission = Admission::new(seats, seats.rate_limits(Instant::now()));
         let [friend, stranger] = [(); 2].map(|()| PeerId::random());
         for (number, peer) in [friend, stranger].into_iter().enumerate() {
-            assert_eq!(admission.seat(&peer, Endpoint::Listener, None), Ok(()));
+            assert_eq!(
+                admission.check_limits(&peer, Endpoint::Listener, None),
+                Ok(())
+            );
             let connection = Connection {
                 role: Endpoint::Listener,
                 subnet: None,
-                drawn: false,
+                holds_token: false,
             };
             let connections = HashMap::from([(ConnectionId::new_unchecked(number), connection)]);
             admission.peers.insert(
                 peer,
                 PeerConnections {
                     connections,
-                    protected: false,
+                    is_protected: false,
                 },
             );
             if peer == friend {
                 admission.protect(&friend);
             }
         }
-        assert_eq!(admission.seat(&friend, Endpoint::Listener, None), Ok(()));
         assert_eq!(
-            admission.seat(&stranger, Endpoint::Listener, None),
-            Err(Full::StrangersIn)
+            admission.check_limits(&friend, Endpoint::Listener, None),
+            Ok(())
+        );
+        assert_eq!(
+            admission.check_limits(&stranger, Endpoint::Listener, None),
+            Err(LimitReached::StrangersIn)
         );
     }
 }

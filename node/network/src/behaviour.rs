@@ -24,7 +24,7 @@ use libp2p::{
 
 use crate::{
     NetworkConfig,
-    admission::{Admission, Seats},
+    admission::{Admission, ConnectionLimits},
     codec::FrameBounds,
     exchanges::Exchanges,
     fresh_keys::FreshKeys,
@@ -61,9 +61,9 @@ const SESSION_BOUNDS: FrameBounds = FrameBounds {
 };
 
 /// A swarm that listens under a fresh key, and dials each connection under another.
-pub(super) fn swarm(
+pub(super) fn build_swarm(
     config: &NetworkConfig,
-    seats: Seats,
+    seats: ConnectionLimits,
     subscribed: EverSubscribed,
 ) -> Result<Swarm<Behaviour>, Box<dyn Error>> {
     let pacing = config.pacing;
@@ -72,7 +72,7 @@ pub(super) fn swarm(
         .with_timeout(pacing.ping_timeout);
     let exchanges =
         |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
-    let rates = seats.rates(Instant::now());
+    let rates = seats.rate_limits(Instant::now());
 
     // A host that never answers fails before a handshake that stalls, so that the two can be told
     // apart. Nothing is lost by that, since TCP's last try within the ten seconds leaves after
@@ -90,7 +90,7 @@ pub(super) fn swarm(
                 ping: ping::Behaviour::new(ping),
                 pair: exchanges("/allod/pair/1", PAIR_BOUNDS, limits::PAIR_STREAMS),
                 session: exchanges("/allod/session/1", SESSION_BOUNDS, limits::SESSION_STREAMS),
-                gossip: gossip::gossip(subscribed)?,
+                gossip: gossip::build_gossip(subscribed)?,
             })
         })?
         .with_swarm_config(|swarm| {
@@ -129,7 +129,7 @@ fn tcp_transport(
     tcp.map(move |(peer, muxer), point| {
         (
             peer,
-            StreamMuxerBox::new(rates.counted(muxer, peer, &point)),
+            StreamMuxerBox::new(rates.limit_streams(muxer, peer, &point)),
         )
     })
     .boxed()
@@ -144,7 +144,7 @@ fn quic_transport(key: &Keypair, rates: RateLimits) -> Boxed<(PeerId, StreamMuxe
         .map(move |(peer, muxer), point| {
             (
                 peer,
-                StreamMuxerBox::new(rates.counted(muxer, peer, &point)),
+                StreamMuxerBox::new(rates.limit_streams(muxer, peer, &point)),
             )
         })
         .boxed()

@@ -48,21 +48,24 @@ pub(super) enum Frame {
 /// even if the peer disconnects.
 pub struct Received {
     bytes: Vec<u8>,
-    pub(super) room: Option<Arc<Reservation>>,
+    pub(super) reservation: Option<Arc<Reservation>>,
 }
 
 impl Received {
     /// Takes the bytes and releases the reservation.
     #[must_use]
     pub fn into_bytes(self) -> Vec<u8> {
-        drop(self.room);
+        drop(self.reservation);
         self.bytes
     }
 }
 
 impl From<Vec<u8>> for Received {
     fn from(bytes: Vec<u8>) -> Self {
-        Self { bytes, room: None }
+        Self {
+            bytes,
+            reservation: None,
+        }
     }
 }
 
@@ -81,27 +84,27 @@ impl fmt::Debug for Frame {
 }
 
 /// One peer's memory budget. Its connections share it, and it grows when the peer proves itself.
-pub(super) struct Standing {
-    proven: AtomicBool,
+pub(super) struct PeerQuota {
+    is_proven: AtomicBool,
     own: Arc<Semaphore>,
     /// Permits for its frames in the budget of proven peers.
-    long: Arc<Semaphore>,
+    long_frames: Arc<Semaphore>,
     /// Permits for the frames that may wait for memory while it is a stranger.
     waiting: Semaphore,
 }
 
-impl Standing {
-    pub(super) fn stranger(own_bytes: usize) -> Arc<Self> {
+impl PeerQuota {
+    pub(super) fn for_stranger(own_bytes: usize) -> Arc<Self> {
         Arc::new(Self {
-            proven: AtomicBool::new(false),
+            is_proven: AtomicBool::new(false),
             own: Arc::new(Semaphore::new(own_bytes)),
-            long: Arc::new(Semaphore::new(PEER_LONG_FRAMES)),
+            long_frames: Arc::new(Semaphore::new(PEER_LONG_FRAMES)),
             waiting: Semaphore::new(STRANGER_FRAMES_WAITING),
         })
     }
 
     pub(super) fn set_proven(&self) {
-        self.proven.store(true, Ordering::Relaxed);
+        self.is_proven.store(true, Ordering::Relaxed);
     }
 }
 
@@ -120,36 +123,36 @@ pub(super) struct FrameBounds {
 /// The codec of one protocol, of one connection, or of one stream.
 ///
 /// libp2p clones the behaviour's codec for each connection, and that clone for each stream. The
-/// behaviour's codec has no [`Standing`] of its own, so its clone takes one from a shared slot.
+/// behaviour's codec has no [`PeerQuota`] of its own, so its clone takes one from a shared slot.
 pub(super) struct FrameCodec {
     bounds: FrameBounds,
-    /// The slot from which the next clone of this codec takes its [`Standing`].
-    pub(super) hand: Arc<Mutex<Option<Arc<Standing>>>>,
-    standing: Option<Arc<Standing>>,
-    strangers: Arc<Semaphore>,
-    proven: Arc<Semaphore>,
+    /// The slot from which the next clone of this codec takes its [`PeerQuota`].
+    pub(super) next_quota: Arc<Mutex<Option<Arc<PeerQuota>>>>,
+    quota: Option<Arc<PeerQuota>>,
+    strangers_budget: Arc<Semaphore>,
+    proven_budget: Arc<Semaphore>,
 }
 
 impl FrameCodec {
     pub(super) fn new(bounds: FrameBounds) -> Self {
         Self {
             bounds,
-            hand: Arc::default(),
-            standing: None,
-            strangers: Arc::new(Semaphore::new(bounds.strangers_bytes)),
-            proven: Arc::new(Semaphore::new(bounds.proven_bytes)),
+            next_quota: Arc::default(),
+            quota: None,
+            strangers_budget: Arc::new(Semaphore::new(bounds.strangers_bytes)),
+            proven_budget: Arc::new(Semaphore::new(bounds.proven_bytes)),
         }
     }
 
     /// Waits until memory for `length` bytes is reserved. Returns `None` if too many of a
     /// stranger's frames already wait.
-    async fn room(&self, length: usize) -> io::Result<Option<Reservation>> {
-        let quota = self.standing.as_deref();
-        let is_proven = quota.is_some_and(|quota| quota.proven.load(Ordering::Relaxed));
+    async fn reserve(&self, length: usize) -> io::Result<Option<Reservation>> {
+        let quota = self.quota.as_deref();
+        let is_proven = quota.is_some_and(|quota| quota.is_proven.load(Ordering::Relaxed));
         let (budget, long_frames) = match quota {
             Some(quota) if length <= self.bounds.own_bytes => (&quota.own, None),
-            Some(quota) if is_proven => (&self.proven, Some(&quota.long)),
-            _ => (&self.strangers, None),
+            Some(quota) if is_proven => (&self.proven_budget, Some(&quota.long_frames)),
+            _ => (&self.strangers_budget, None),
         };
         let budget = Arc::clone(budget);
         let permits = u32::try_from(length.max(1)).map_err(io::Error::other)?;
@@ -195,7 +198,7 @@ impl FrameCodec {
         if announced_bytes as usize > self.bounds.frame_max_bytes {
             return Ok(Frame::TooLarge { announced_bytes });
         }
-        let Some(reservation) = self.room(announced_bytes as usize).await? else {
+        let Some(reservation) = self.reserve(announced_bytes as usize).await? else {
             return Ok(Frame::Refused);
         };
 
@@ -203,7 +206,7 @@ impl FrameCodec {
         io.read_exact(&mut bytes).await?;
         Ok(Frame::Whole(Received {
             bytes,
-            room: Some(Arc::new(reservation)),
+            reservation: Some(Arc::new(reservation)),
         }))
     }
 
@@ -225,13 +228,16 @@ impl FrameCodec {
 
 impl Clone for FrameCodec {
     fn clone(&self) -> Self {
-        let quota = self.standing.clone().or_else(|| locked(&self.hand).take());
+        let quota = self
+            .quota
+            .clone()
+            .or_else(|| locked(&self.next_quota).take());
         Self {
             bounds: self.bounds,
-            hand: Arc::clone(&self.hand),
-            standing: quota,
-            strangers: Arc::clone(&self.strangers),
-            proven: Arc::clone(&self.proven),
+            next_quota: Arc::clone(&self.next_quota),
+            quota,
+            strangers_budget: Arc::clone(&self.strangers_budget),
+            proven_budget: Arc::clone(&self.proven_budget),
         }
     }
 }
@@ -287,8 +293,8 @@ mod tests {
         proven_bytes: 200,
     };
 
-    fn codec(root: &FrameCodec, standing: &Arc<Standing>) -> FrameCodec {
-        *root.hand.lock().unwrap() = Some(Arc::clone(standing));
+    fn codec(root: &FrameCodec, standing: &Arc<PeerQuota>) -> FrameCodec {
+        *root.next_quota.lock().unwrap() = Some(Arc::clone(standing));
         root.clone().clone()
     }
 
@@ -304,8 +310,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_frame_at_the_cap_is_read_and_one_byte_more_is_refused_unread() {
-        let codec = codec(&FrameCodec::new(BOUNDS), &Standing::stranger(10));
-        codec.standing.as_ref().unwrap().set_proven();
+        let codec = codec(&FrameCodec::new(BOUNDS), &PeerQuota::for_stranger(10));
+        codec.quota.as_ref().unwrap().set_proven();
         let at_cap = read(&codec, &announced(100, 100)).await;
         assert!(matches!(at_cap, Ok(Frame::Whole(Received { bytes, .. })) if bytes == [7; 100]));
 
@@ -327,7 +333,7 @@ mod tests {
 
     #[tokio::test]
     async fn an_empty_stream_is_a_refusal_and_a_cut_one_an_error() {
-        let codec = codec(&FrameCodec::new(BOUNDS), &Standing::stranger(10));
+        let codec = codec(&FrameCodec::new(BOUNDS), &PeerQuota::for_stranger(10));
         assert!(matches!(read(&codec, &[]).await, Ok(Frame::Refused)));
         assert_eq!(
             read(&codec, &[0, 0]).await.unwrap_err().kind(),
@@ -360,9 +366,9 @@ mod tests {
     #[tokio::test]
     async fn strangers_starve_neither_a_stranger_that_says_hello_nor_a_proven_peer() {
         let root = FrameCodec::new(BOUNDS);
-        let greedy = Standing::stranger(10);
-        let polite = Standing::stranger(10);
-        let proven = Standing::stranger(10);
+        let greedy = PeerQuota::for_stranger(10);
+        let polite = PeerQuota::for_stranger(10);
+        let proven = PeerQuota::for_stranger(10);
         proven.set_proven();
         let a = codec(&root, &greedy);
         let b = codec(&root, &polite);
@@ -390,7 +396,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_strangers_third_frame_that_would_wait_for_room_is_refused() {
-        let standing = Standing::stranger(10);
+        let standing = PeerQuota::for_stranger(10);
         let codec = codec(&FrameCodec::new(BOUNDS), &standing);
         let held = read(&codec, &announced(10, 10)).await.unwrap();
         let frame = announced(1, 1);
@@ -431,7 +437,7 @@ mod tests {
 
     #[tokio::test]
     async fn one_proven_peer_holds_two_long_frames_although_more_would_fit() {
-        let standing = Standing::stranger(10);
+        let standing = PeerQuota::for_stranger(10);
         standing.set_proven();
         let codec = codec(&FrameCodec::new(BOUNDS), &standing);
         let long = announced(11, 11);
@@ -448,7 +454,7 @@ mod tests {
     #[tokio::test]
     async fn proven_peers_together_hold_no_more_than_their_budget() {
         let root = FrameCodec::new(BOUNDS);
-        let standings = [(); 3].map(|()| Standing::stranger(10));
+        let standings = [(); 3].map(|()| PeerQuota::for_stranger(10));
         let mut held = Vec::new();
         for standing in &standings[..2] {
             standing.set_proven();

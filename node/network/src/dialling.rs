@@ -19,7 +19,7 @@ use std::{
 };
 
 use allod_crypto::pairing::{DialAddress, Host};
-use allod_protocol::model::address::{dial_address, multiaddr};
+use allod_protocol::model::address::{parse_multiaddr, to_multiaddr};
 use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
 
@@ -28,27 +28,27 @@ use crate::{DialFailure, OutboundId, limits, reach, resolver::by_family};
 /// An attempt that the engine asked for.
 struct Attempt {
     /// The addresses as the engine gave them.
-    given: Vec<String>,
+    addresses: Vec<String>,
     /// Whether addresses on this machine may be dialled.
-    we_are_local: bool,
+    allows_loopback: bool,
     /// The IP addresses of each host name, or `None` during its lookup.
     names: HashMap<String, Option<Vec<IpAddr>>>,
     /// The deadline for the lookups.
-    names_until: Instant,
+    lookup_deadline: Instant,
     tried: Vec<Multiaddr>,
-    waiting: VecDeque<Multiaddr>,
+    queue: VecDeque<Multiaddr>,
     /// The dials in flight, each with the time at which it began.
-    under_way: HashMap<ConnectionId, Instant>,
-    next_at: Instant,
-    won: bool,
-    patience: Option<Patience>,
+    in_flight: HashMap<ConnectionId, Instant>,
+    next_dial_at: Instant,
+    is_connected: bool,
+    retry: Option<StallRetry>,
     /// Whether a dial of this round has stalled.
     has_stalled: bool,
 }
 
 /// When an attempt starts over instead of failing.
 #[derive(Clone, Copy)]
-struct Patience {
+struct StallRetry {
     /// A dial that fails after this long has stalled. One that reaches nobody fails sooner.
     stalled_after: Duration,
     rounds_left: u32,
@@ -56,7 +56,7 @@ struct Patience {
 
 impl Attempt {
     fn new(addresses: &[String], allows_loopback: bool, now: Instant) -> Self {
-        let host_name = |address: &String| named(address).map(|(host_name, _)| host_name);
+        let host_name = |address: &String| parse_named(address).map(|(host_name, _)| host_name);
         let names = addresses
             .iter()
             .filter_map(host_name)
@@ -68,33 +68,33 @@ impl Attempt {
         // always answer before it.
         let is_led_by_name = addresses.first().and_then(host_name).is_some();
         let mut attempt = Self {
-            given: addresses.to_vec(),
-            we_are_local: allows_loopback,
+            addresses: addresses.to_vec(),
+            allows_loopback,
             names,
-            names_until: now + limits::LOOKUP_TIMEOUT,
+            lookup_deadline: now + limits::LOOKUP_TIMEOUT,
             tried: Vec::new(),
-            waiting: VecDeque::new(),
-            under_way: HashMap::new(),
-            next_at: if is_led_by_name {
+            queue: VecDeque::new(),
+            in_flight: HashMap::new(),
+            next_dial_at: if is_led_by_name {
                 now + limits::DIAL_STAGGER
             } else {
                 now
             },
-            won: false,
-            patience: None,
+            is_connected: false,
+            retry: None,
             has_stalled: false,
         };
-        attempt.line_up();
+        attempt.refill_queue();
         attempt
     }
 
     /// Queues the addresses that are known so far and have not been tried.
-    fn line_up(&mut self) {
+    fn refill_queue(&mut self) {
         // A few addresses of each name take its place in the list, and the rest goes to the end.
         let mut known = self.expand_names(limits::NAME_ADDRESSES_PER_FAMILY);
         known.extend(self.expand_names(usize::MAX));
 
-        self.waiting = ranked(&known, self.we_are_local)
+        self.queue = rank_addresses(&known, self.allows_loopback)
             .into_iter()
             .filter(|address| !self.tried.contains(address))
             .take(limits::DIAL_ADDRESSES.saturating_sub(self.tried.len()))
@@ -105,8 +105,8 @@ impl Attempt {
     /// of its IPv6 addresses. A name that is not resolved is left out.
     fn expand_names(&self, per_family: usize) -> Vec<String> {
         let mut expanded = Vec::new();
-        for address in &self.given {
-            let Some((name, parsed)) = named(address) else {
+        for address in &self.addresses {
+            let Some((name, parsed)) = parse_named(address) else {
                 expanded.push(address.clone());
                 continue;
             };
@@ -127,15 +127,15 @@ impl Attempt {
     }
 
     /// The names whose lookup it still waits for.
-    fn open_names(&self) -> impl Iterator<Item = &String> {
+    fn unresolved_names(&self) -> impl Iterator<Item = &String> {
         self.names
             .iter()
-            .filter(|(_, found)| !self.won && found.is_none())
+            .filter(|(_, found)| !self.is_connected && found.is_none())
             .map(|(name, _)| name)
     }
 
     fn has_open_lookup(&self) -> bool {
-        self.open_names().next().is_some()
+        self.unresolved_names().next().is_some()
     }
 
     /// Why it failed, once it is over. If its names were resolved and yet nothing was dialled, all
@@ -155,24 +155,24 @@ impl Attempt {
 
     /// Whether it has no dial, address or lookup left.
     fn is_over(&self) -> bool {
-        self.under_way.is_empty()
-            && (self.won || self.waiting.is_empty())
+        self.in_flight.is_empty()
+            && (self.is_connected || self.queue.is_empty())
             && !self.has_open_lookup()
     }
 
     /// Begins another round if this one is over, has stalled, and was not the last.
     fn start_over_if_stalled(&mut self, now: Instant) {
-        let Some(patience) = self.patience.filter(|patience| patience.rounds_left > 0) else {
+        let Some(patience) = self.retry.filter(|patience| patience.rounds_left > 0) else {
             return;
         };
-        if self.has_stalled && !self.won && self.is_over() {
-            let patience = Some(Patience {
+        if self.has_stalled && !self.is_connected && self.is_over() {
+            let patience = Some(StallRetry {
                 rounds_left: patience.rounds_left - 1,
                 ..patience
             });
             *self = Self {
-                patience,
-                ..Self::new(&self.given, self.we_are_local, now)
+                retry: patience,
+                ..Self::new(&self.addresses, self.allows_loopback, now)
             };
         }
     }
@@ -180,12 +180,12 @@ impl Attempt {
     /// Whether its next address may be dialled while `total_in_flight` dials are under way. If one
     /// of them is its own, the lower `parallel_limit` applies.
     fn may_dial(&self, total_in_flight: usize, parallel_limit: usize) -> bool {
-        let limit = if self.under_way.is_empty() {
+        let limit = if self.in_flight.is_empty() {
             limits::PENDING_OUT
         } else {
             parallel_limit
         };
-        !self.won && !self.waiting.is_empty() && total_in_flight < limit
+        !self.is_connected && !self.queue.is_empty() && total_in_flight < limit
     }
 }
 
@@ -202,14 +202,14 @@ pub(super) enum Established {
 
 /// All open attempts.
 #[derive(Default)]
-pub(super) struct Dialling {
+pub(super) struct DialScheduler {
     attempts: HashMap<OutboundId, Attempt>,
     by_connection: HashMap<ConnectionId, OutboundId>,
 }
 
-impl Dialling {
-    /// Begins an attempt. [`Self::due`] then returns its first address, and [`Self::open_names`]
-    /// the names to look up.
+impl DialScheduler {
+    /// Begins an attempt. [`Self::take_due`] then returns its first address, and
+    /// [`Self::unresolved_names`] the names to look up.
     pub(super) fn begin(
         &mut self,
         outbound_id: OutboundId,
@@ -235,9 +235,9 @@ impl Dialling {
 
     /// Gives an attempt [`limits::STALLED_DIAL_ROUNDS`] rounds, for as long as a dial of each takes
     /// `stalled_after`.
-    pub(super) fn be_patient(&mut self, outbound_id: OutboundId, stalled_after: Duration) {
+    pub(super) fn retry_if_stalled(&mut self, outbound_id: OutboundId, stalled_after: Duration) {
         if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
-            attempt.patience = Some(Patience {
+            attempt.retry = Some(StallRetry {
                 stalled_after,
                 rounds_left: limits::STALLED_DIAL_ROUNDS - 1,
             });
@@ -247,45 +247,49 @@ impl Dialling {
     /// Restarts each open attempt after a network change. Dials in flight continue, since they
     /// can't be cancelled.
     pub(super) fn restart(&mut self, allows_loopback: impl Fn(&[String]) -> bool, now: Instant) {
-        for attempt in self.attempts.values_mut().filter(|attempt| !attempt.won) {
-            let in_flight = std::mem::take(&mut attempt.under_way);
-            let patience = attempt.patience;
+        for attempt in self
+            .attempts
+            .values_mut()
+            .filter(|attempt| !attempt.is_connected)
+        {
+            let in_flight = std::mem::take(&mut attempt.in_flight);
+            let patience = attempt.retry;
             *attempt = Attempt {
-                under_way: in_flight,
-                patience,
-                ..Attempt::new(&attempt.given, allows_loopback(&attempt.given), now)
+                in_flight,
+                retry: patience,
+                ..Attempt::new(&attempt.addresses, allows_loopback(&attempt.addresses), now)
             };
         }
     }
 
     /// Whether any attempt is open.
     pub(super) fn is_busy(&self) -> bool {
-        self.attempts.values().any(|attempt| !attempt.won)
+        self.attempts.values().any(|attempt| !attempt.is_connected)
     }
 
     /// The names whose lookups the attempts wait for.
-    pub(super) fn open_names(&self) -> impl Iterator<Item = &String> {
-        self.attempts.values().flat_map(Attempt::open_names)
+    pub(super) fn unresolved_names(&self) -> impl Iterator<Item = &String> {
+        self.attempts.values().flat_map(Attempt::unresolved_names)
     }
 
-    /// Records the result of a lookup. Call [`Self::take_hopeless`] afterwards.
-    pub(super) fn found(&mut self, name: &str, addresses: &[IpAddr], now: Instant) {
+    /// Records the result of a lookup. Call [`Self::take_exhausted`] afterwards.
+    pub(super) fn on_resolved(&mut self, name: &str, addresses: &[IpAddr], now: Instant) {
         for attempt in self.attempts.values_mut() {
             let Some(slot @ None) = attempt.names.get_mut(name) else {
                 continue;
             };
             *slot = Some(addresses.to_vec());
-            attempt.line_up();
-            if !attempt.has_open_lookup() && attempt.under_way.is_empty() {
-                attempt.next_at = now;
+            attempt.refill_queue();
+            if !attempt.has_open_lookup() && attempt.in_flight.is_empty() {
+                attempt.next_dial_at = now;
             }
         }
     }
 
     /// Drops the lookups that timed out, and ends the attempts that have nothing left to dial.
-    pub(super) fn take_hopeless(&mut self, now: Instant) -> Vec<(OutboundId, DialFailure)> {
+    pub(super) fn take_exhausted(&mut self, now: Instant) -> Vec<(OutboundId, DialFailure)> {
         for attempt in self.attempts.values_mut() {
-            if attempt.names_until <= now {
+            if attempt.lookup_deadline <= now {
                 attempt.names.retain(|_, resolved| resolved.is_some());
             }
         }
@@ -297,11 +301,11 @@ impl Dialling {
     }
 
     /// Takes the next address that is due.
-    pub(super) fn due(&mut self, now: Instant) -> Option<(OutboundId, Multiaddr)> {
+    pub(super) fn take_due(&mut self, now: Instant) -> Option<(OutboundId, Multiaddr)> {
         let in_flight = self.by_connection.len();
-        let parallel_limit = self.places_beside();
+        let parallel_limit = self.parallel_dial_limit();
         let is_ready = |attempt: &Attempt| {
-            attempt.may_dial(in_flight, parallel_limit) && attempt.next_at <= now
+            attempt.may_dial(in_flight, parallel_limit) && attempt.next_dial_at <= now
         };
         let ready = self
             .attempts
@@ -310,30 +314,30 @@ impl Dialling {
 
         // Attempts without a dial in flight come first.
         let (outbound_id, attempt) =
-            ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
+            ready.min_by_key(|(_, attempt)| !attempt.in_flight.is_empty())?;
 
-        attempt.next_at = now + limits::DIAL_STAGGER;
-        let address = attempt.waiting.pop_front()?;
+        attempt.next_dial_at = now + limits::DIAL_STAGGER;
+        let address = attempt.queue.pop_front()?;
         attempt.tried.push(address.clone());
         Some((*outbound_id, address))
     }
 
-    /// When to call [`Self::due`] and [`Self::take_hopeless`] again, unless a dial or a lookup ends
-    /// sooner.
-    pub(super) fn next_at(&self) -> Option<Instant> {
+    /// When to call [`Self::take_due`] and [`Self::take_exhausted`] again, unless a dial or a
+    /// lookup ends sooner.
+    pub(super) fn next_deadline(&self) -> Option<Instant> {
         let in_flight = self.by_connection.len();
-        let parallel_limit = self.places_beside();
+        let parallel_limit = self.parallel_dial_limit();
 
         let dials = self
             .attempts
             .values()
             .filter(|attempt| attempt.may_dial(in_flight, parallel_limit))
-            .map(|attempt| attempt.next_at);
+            .map(|attempt| attempt.next_dial_at);
         let lookups = self
             .attempts
             .values()
             .filter(|attempt| attempt.has_open_lookup())
-            .map(|attempt| attempt.names_until);
+            .map(|attempt| attempt.lookup_deadline);
         dials.chain(lookups).min()
     }
 
@@ -342,30 +346,30 @@ impl Dialling {
     /// Half of the slots are reserved for first dials, so a few dead peers with many addresses
     /// block nobody. Each started attempt frees one reserved slot. So 16 attempts (the engine's 15
     /// and a pairing) get two each, and TCP need not wait for QUIC to time out.
-    fn places_beside(&self) -> usize {
+    fn parallel_dial_limit(&self) -> usize {
         let begun = self
             .attempts
             .values()
-            .filter(|attempt| !attempt.won)
+            .filter(|attempt| !attempt.is_connected)
             .count();
         (limits::PENDING_OUT / 2 + begun).min(limits::PENDING_OUT)
     }
 
     /// Records that a dial was passed to libp2p.
-    pub(super) fn started(
+    pub(super) fn on_started(
         &mut self,
         outbound_id: OutboundId,
         connection: ConnectionId,
         now: Instant,
     ) {
         if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
-            attempt.under_way.insert(connection, now);
+            attempt.in_flight.insert(connection, now);
             self.by_connection.insert(connection, outbound_id);
         }
     }
 
     /// Records a failed dial. Returns the attempt's failure if that was its last address.
-    pub(super) fn failed(
+    pub(super) fn on_failed(
         &mut self,
         outbound_id: OutboundId,
         connection: ConnectionId,
@@ -374,20 +378,24 @@ impl Dialling {
     ) -> Option<DialFailure> {
         self.by_connection.remove(&connection);
         let attempt = self.attempts.get_mut(&outbound_id)?;
-        if let Some(began) = attempt.under_way.remove(&connection)
-            && let Some(patience) = attempt.patience
+        if let Some(began) = attempt.in_flight.remove(&connection)
+            && let Some(patience) = attempt.retry
         {
             attempt.has_stalled |= now >= began + patience.stalled_after;
         }
 
-        attempt.next_at = now;
+        attempt.next_dial_at = now;
         attempt.start_over_if_stalled(now);
         if !attempt.is_over() {
             return None;
         }
 
         let attempt = self.attempts.remove(&outbound_id)?;
-        if attempt.won { None } else { Some(failure) }
+        if attempt.is_connected {
+            None
+        } else {
+            Some(failure)
+        }
     }
 
     /// The attempt that a failed connection belonged to.
@@ -396,7 +404,7 @@ impl Dialling {
     }
 
     /// Records a new connection, and returns what it means for its attempt.
-    pub(super) fn established(&mut self, connection: ConnectionId) -> Established {
+    pub(super) fn on_established(&mut self, connection: ConnectionId) -> Established {
         let Some(outbound_id) = self.by_connection.remove(&connection) else {
             return Established::Foreign;
         };
@@ -404,9 +412,9 @@ impl Dialling {
             return Established::TooLate;
         };
 
-        attempt.under_way.remove(&connection);
-        let is_first = !std::mem::replace(&mut attempt.won, true);
-        if attempt.under_way.is_empty() {
+        attempt.in_flight.remove(&connection);
+        let is_first = !std::mem::replace(&mut attempt.is_connected, true);
+        if attempt.in_flight.is_empty() {
             self.attempts.remove(&outbound_id);
         }
 
@@ -419,8 +427,8 @@ impl Dialling {
 }
 
 /// The host name of an address that has one, and the whole address.
-fn named(address: &str) -> Option<(String, DialAddress)> {
-    let parsed = dial_address(address)?;
+fn parse_named(address: &str) -> Option<(String, DialAddress)> {
+    let parsed = parse_multiaddr(address)?;
     let Host::Dns(name) = &parsed.host else {
         return None;
     };
@@ -433,17 +441,17 @@ fn with_ip(address: &DialAddress, ip: IpAddr) -> String {
         IpAddr::V4(ip) => Host::Ip4(ip),
         IpAddr::V6(ip) => Host::Ip6(ip),
     };
-    multiaddr(&DialAddress {
+    to_multiaddr(&DialAddress {
         host,
         ..address.clone()
     })
 }
 
 /// The addresses that can be dialled, best first and without their peer ids.
-fn ranked(addresses: &[String], allows_loopback: bool) -> VecDeque<Multiaddr> {
+fn rank_addresses(addresses: &[String], allows_loopback: bool) -> VecDeque<Multiaddr> {
     let permitted = addresses
         .iter()
-        .filter_map(|address| dialable(&address.parse().ok()?, allows_loopback));
+        .filter_map(|address| rank_address(&address.parse().ok()?, allows_loopback));
     // The list is cut before it is sorted, or many QUIC addresses would leave no place for TCP.
     let first = permitted.unique().take(limits::DIAL_ADDRESSES);
     first
@@ -454,10 +462,10 @@ fn ranked(addresses: &[String], allows_loopback: bool) -> VecDeque<Multiaddr> {
 
 /// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other
 /// address.
-fn dialable(address: &Multiaddr, allows_loopback: bool) -> Option<(u8, Multiaddr)> {
+fn rank_address(address: &Multiaddr, allows_loopback: bool) -> Option<(u8, Multiaddr)> {
     let mut parts = address.iter();
     let host = parts.next()?;
-    let ip = reach::ip(address)?;
+    let ip = reach::ip_of(address)?;
     let transport = parts.next()?;
     let bare = Multiaddr::empty().with(host).with(transport.clone());
     let (rank, port, bare) = match transport {
@@ -499,7 +507,7 @@ mod tests {
     #[test]
     fn quic_is_dialled_before_tcp_and_keys_are_left_out() {
         let with_key = format!("{TCP}/p2p/{KEY}");
-        let order: Vec<String> = ranked(
+        let order: Vec<String> = rank_addresses(
             &strings(&[
                 &with_key,
                 TCP,
@@ -527,14 +535,17 @@ mod tests {
             ("127.0.0.1", true, true),
             ("0.0.0.0", true, false),
         ] {
-            let mut dialling = Dialling::default();
+            let mut dialling = DialScheduler::default();
             dialling
                 .begin(outbound_id, &strings(&[NAME]), we_are_local, now)
                 .unwrap();
-            assert_eq!(dialling.open_names().collect::<Vec<_>>(), ["shop.example"]);
+            assert_eq!(
+                dialling.unresolved_names().collect::<Vec<_>>(),
+                ["shop.example"]
+            );
 
-            dialling.found("shop.example", &[ip.parse().unwrap()], now);
-            let refused = dialling.take_hopeless(now);
+            dialling.on_resolved("shop.example", &[ip.parse().unwrap()], now);
+            let refused = dialling.take_exhausted(now);
             assert_eq!(
                 refused,
                 Vec::from_iter((!is_dialled).then_some((outbound_id, DialFailure::BadAddress))),
@@ -543,7 +554,7 @@ mod tests {
 
             let address = format!("/ip4/{ip}/tcp/4001").parse().unwrap();
             assert_eq!(
-                dialling.due(now),
+                dialling.take_due(now),
                 is_dialled.then_some((outbound_id, address)),
                 "{ip}"
             );
@@ -552,7 +563,7 @@ mod tests {
 
     #[test]
     fn many_addresses_of_one_family_leave_room_for_the_other() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let now = Instant::now();
         dialling
             .begin(OutboundId(1), &strings(&[NAME, TCP]), false, now)
@@ -560,38 +571,38 @@ mod tests {
         let found = (1..=8)
             .map(|host| format!("2001:db8::{host}"))
             .chain(["192.0.2.9".to_owned()]);
-        dialling.found(
+        dialling.on_resolved(
             "shop.example",
             &Vec::from_iter(found.map(|ip| ip.parse().unwrap())),
             now,
         );
-        let dialled = (1..).map_while(|turn| dialling.due(now + limits::DIAL_STAGGER * turn));
+        let dialled = (1..).map_while(|turn| dialling.take_due(now + limits::DIAL_STAGGER * turn));
         let hosts =
-            Vec::from_iter(dialled.map(|(_, address)| reach::ip(&address).unwrap().to_string()));
+            Vec::from_iter(dialled.map(|(_, address)| reach::ip_of(&address).unwrap().to_string()));
         let expected = "::1 ::2 192.0.2.9 192.0.2.1 ::3 ::4 ::5 ::6";
         assert_eq!(hosts.join(" ").replace("2001:db8", ""), expected);
     }
 
     #[test]
     fn a_name_that_comes_first_is_dialled_first() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let now = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
             .begin(outbound_id, &strings(&[NAME, TCP]), false, now)
             .unwrap();
-        assert_eq!(dialling.due(now), None);
+        assert_eq!(dialling.take_due(now), None);
 
-        dialling.found("shop.example", &["192.0.2.9".parse().unwrap()], now);
+        dialling.on_resolved("shop.example", &["192.0.2.9".parse().unwrap()], now);
         assert_eq!(
-            dialling.due(now),
+            dialling.take_due(now),
             Some((outbound_id, "/ip4/192.0.2.9/tcp/4001".parse().unwrap()))
         );
     }
 
     #[test]
     fn a_name_without_an_answer_holds_up_no_address_and_ends_its_attempt() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let start = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
@@ -599,53 +610,62 @@ mod tests {
             .unwrap();
         let now = start + limits::DIAL_STAGGER;
         let connection = ConnectionId::new_unchecked(1);
-        assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
-
-        dialling.started(outbound_id, connection, now);
         assert_eq!(
-            dialling.failed(outbound_id, connection, DialFailure::Unreachable, now),
+            dialling.take_due(now),
+            Some((outbound_id, TCP.parse().unwrap()))
+        );
+
+        dialling.on_started(outbound_id, connection, now);
+        assert_eq!(
+            dialling.on_failed(outbound_id, connection, DialFailure::Unreachable, now),
             None
         );
-        assert_eq!(dialling.take_hopeless(now), []);
+        assert_eq!(dialling.take_exhausted(now), []);
 
         let end = start + limits::LOOKUP_TIMEOUT;
-        assert_eq!(dialling.next_at(), Some(end));
+        assert_eq!(dialling.next_deadline(), Some(end));
         assert_eq!(
-            dialling.take_hopeless(end),
+            dialling.take_exhausted(end),
             [(outbound_id, DialFailure::Unreachable)]
         );
-        assert_eq!(dialling.next_at(), None);
+        assert_eq!(dialling.next_deadline(), None);
     }
 
     #[test]
     fn an_attempt_that_restarts_dials_again_and_looks_its_names_up_again() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let now = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
             .begin(outbound_id, &strings(&[TCP, NAME]), true, now)
             .unwrap();
-        dialling.found("shop.example", &[], now);
+        dialling.on_resolved("shop.example", &[], now);
         let [before, after] = [1, 2].map(ConnectionId::new_unchecked);
-        assert!(dialling.due(now).is_some());
+        assert!(dialling.take_due(now).is_some());
 
-        dialling.started(outbound_id, before, now);
+        dialling.on_started(outbound_id, before, now);
         dialling.restart(|_| false, now);
-        assert_eq!(dialling.open_names().count(), 1);
-        assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
-
-        dialling.started(outbound_id, after, now);
-        dialling.found("shop.example", &["127.0.0.1".parse().unwrap()], now);
+        assert_eq!(dialling.unresolved_names().count(), 1);
         assert_eq!(
-            dialling.due(now + limits::DIAL_STAGGER),
+            dialling.take_due(now),
+            Some((outbound_id, TCP.parse().unwrap()))
+        );
+
+        dialling.on_started(outbound_id, after, now);
+        dialling.on_resolved("shop.example", &["127.0.0.1".parse().unwrap()], now);
+        assert_eq!(
+            dialling.take_due(now + limits::DIAL_STAGGER),
             None,
             "loopback was allowed only without a network"
         );
         assert_eq!(
-            dialling.failed(outbound_id, before, DialFailure::Unreachable, now),
+            dialling.on_failed(outbound_id, before, DialFailure::Unreachable, now),
             None
         );
-        assert_eq!(dialling.established(after), Established::Won(outbound_id));
+        assert_eq!(
+            dialling.on_established(after),
+            Established::Won(outbound_id)
+        );
     }
 
     #[test]
@@ -654,15 +674,15 @@ mod tests {
             .map(|port| format!("/ip4/192.0.2.1/tcp/{port}"))
             .collect();
         assert_eq!(
-            ranked(&many[..limits::DIAL_ADDRESSES], false).len(),
+            rank_addresses(&many[..limits::DIAL_ADDRESSES], false).len(),
             limits::DIAL_ADDRESSES
         );
-        assert_eq!(ranked(&many, false).len(), limits::DIAL_ADDRESSES);
+        assert_eq!(rank_addresses(&many, false).len(), limits::DIAL_ADDRESSES);
     }
 
     #[test]
     fn the_second_address_waits_its_turn_and_comes_at_once_after_a_failure() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let now = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
@@ -670,51 +690,54 @@ mod tests {
             .unwrap();
         let first = ConnectionId::new_unchecked(1);
         assert_eq!(
-            dialling.due(now),
+            dialling.take_due(now),
             Some((outbound_id, QUIC.parse().unwrap()))
         );
 
-        dialling.started(outbound_id, first, now);
-        assert_eq!(dialling.due(now), None);
-        assert_eq!(dialling.next_at(), Some(now + limits::DIAL_STAGGER));
+        dialling.on_started(outbound_id, first, now);
+        assert_eq!(dialling.take_due(now), None);
+        assert_eq!(dialling.next_deadline(), Some(now + limits::DIAL_STAGGER));
         assert_eq!(
-            dialling.failed(outbound_id, first, DialFailure::Unreachable, now),
+            dialling.on_failed(outbound_id, first, DialFailure::Unreachable, now),
             None
         );
-        assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
+        assert_eq!(
+            dialling.take_due(now),
+            Some((outbound_id, TCP.parse().unwrap()))
+        );
 
         let second = ConnectionId::new_unchecked(2);
-        dialling.started(outbound_id, second, now);
+        dialling.on_started(outbound_id, second, now);
         assert_eq!(
-            dialling.failed(outbound_id, second, DialFailure::Busy, now),
+            dialling.on_failed(outbound_id, second, DialFailure::Busy, now),
             Some(DialFailure::Busy)
         );
-        assert_eq!(dialling.next_at(), None);
+        assert_eq!(dialling.next_deadline(), None);
         assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
     }
 
     #[test]
     fn the_first_connection_wins_and_a_slower_one_is_too_late() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let now = Instant::now();
         let outbound_id = OutboundId(1);
         dialling
             .begin(outbound_id, &strings(&[TCP, QUIC]), false, now)
             .unwrap();
         for id in [1, 2] {
-            assert!(dialling.due(now + Duration::from_secs(id)).is_some());
-            dialling.started(outbound_id, ConnectionId::new_unchecked(id as usize), now);
+            assert!(dialling.take_due(now + Duration::from_secs(id)).is_some());
+            dialling.on_started(outbound_id, ConnectionId::new_unchecked(id as usize), now);
         }
         assert_eq!(
-            dialling.established(ConnectionId::new_unchecked(2)),
+            dialling.on_established(ConnectionId::new_unchecked(2)),
             Established::Won(outbound_id)
         );
         assert_eq!(
-            dialling.established(ConnectionId::new_unchecked(1)),
+            dialling.on_established(ConnectionId::new_unchecked(1)),
             Established::TooLate
         );
         assert_eq!(
-            dialling.established(ConnectionId::new_unchecked(9)),
+            dialling.on_established(ConnectionId::new_unchecked(9)),
             Established::Foreign
         );
         assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
@@ -722,7 +745,7 @@ mod tests {
 
     #[test]
     fn many_addresses_of_dead_peers_hold_up_no_other_and_none_is_lost() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let mut now = Instant::now();
         let many: Vec<String> = (1..=limits::DIAL_ADDRESSES)
             .map(|port| format!("/ip4/192.0.2.1/tcp/{port}"))
@@ -737,9 +760,9 @@ mod tests {
 
         let mut tried = Vec::new();
         for _ in 0..limits::DIAL_ADDRESSES {
-            while let Some((outbound_id, _)) = dialling.due(now) {
+            while let Some((outbound_id, _)) = dialling.take_due(now) {
                 let id = ids.next().unwrap();
-                dialling.started(outbound_id, id, now);
+                dialling.on_started(outbound_id, id, now);
                 tried.push((outbound_id, id));
             }
             now += limits::DIAL_STAGGER;
@@ -749,21 +772,21 @@ mod tests {
             "libp2p's places are not all taken"
         );
         assert_eq!(
-            dialling.next_at(),
+            dialling.next_deadline(),
             None,
             "the rest waits for one of these to end"
         );
 
         let alive = OutboundId(100);
         dialling.begin(alive, &strings(&[TCP]), false, now).unwrap();
-        assert_eq!(dialling.due(now), Some((alive, TCP.parse().unwrap())));
+        assert_eq!(dialling.take_due(now), Some((alive, TCP.parse().unwrap())));
 
         let mut count = tried.len();
         while let Some((outbound_id, id)) = tried.pop() {
-            let over = dialling.failed(outbound_id, id, DialFailure::Unreachable, now);
-            while let Some((outbound_id, _)) = dialling.due(now) {
+            let over = dialling.on_failed(outbound_id, id, DialFailure::Unreachable, now);
+            while let Some((outbound_id, _)) = dialling.take_due(now) {
                 let id = ids.next().unwrap();
-                dialling.started(outbound_id, id, now);
+                dialling.on_started(outbound_id, id, now);
                 tried.push((outbound_id, id));
                 count += 1;
             }
@@ -781,7 +804,7 @@ mod tests {
 
     #[test]
     fn where_quic_gets_no_answer_each_of_many_peers_is_soon_tried_over_tcp() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let start = Instant::now();
         let peers = limits::PENDING_OUT / 2;
         for outbound_id in 0..peers as u64 {
@@ -798,9 +821,9 @@ mod tests {
         let mut ids = (0..).map(ConnectionId::new_unchecked);
         for (now, address) in [(start, QUIC), (start + limits::DIAL_STAGGER, TCP)] {
             let mut tried = 0;
-            while let Some((outbound_id, dialled)) = dialling.due(now) {
+            while let Some((outbound_id, dialled)) = dialling.take_due(now) {
                 assert_eq!(dialled.to_string(), address);
-                dialling.started(outbound_id, ids.next().unwrap(), now);
+                dialling.on_started(outbound_id, ids.next().unwrap(), now);
                 tried += 1;
             }
             assert_eq!(tried, peers, "{address}");
@@ -809,7 +832,7 @@ mod tests {
 
     #[test]
     fn attempts_have_a_limit_and_an_outbound_call_is_tried_once_at_a_time() {
-        let mut dialling = Dialling::default();
+        let mut dialling = DialScheduler::default();
         let now = Instant::now();
         for id in 0..limits::PENDING_OUT as u64 {
             dialling
@@ -820,11 +843,11 @@ mod tests {
         let over = dialling.begin(OutboundId(1000), &strings(&[TCP]), false, now);
         assert_eq!(over, Err(DialFailure::Busy));
         assert_eq!(
-            Dialling::default().begin(OutboundId(1), &[], false, now),
+            DialScheduler::default().begin(OutboundId(1), &[], false, now),
             Err(DialFailure::NoAddress)
         );
         assert_eq!(
-            Dialling::default().begin(OutboundId(1), &strings(&["junk"]), false, now),
+            DialScheduler::default().begin(OutboundId(1), &strings(&["junk"]), false, now),
             Err(DialFailure::BadAddress)
         );
     }

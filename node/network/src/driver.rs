@@ -22,12 +22,12 @@ use tokio::sync::{mpsc, oneshot};
 use tracing::{debug, info};
 
 use crate::{
-    Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId,
-    Pacing, RequestFailure, StartError,
-    admission::Seats,
+    Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent,
+    NetworkTiming, OutboundId, RequestFailure, StartError,
+    admission::ConnectionLimits,
     behaviour::{self, Behaviour},
     codec::{Frame, Reservation},
-    dialling::Dialling,
+    dialling::DialScheduler,
     frame_max_bytes,
     gossip::{self, EverSubscribed},
     limits,
@@ -35,21 +35,21 @@ use crate::{
     outbox::Outbox,
     ports,
     reach::{self, Routes},
-    resolver::Names,
-    watch::Watch,
+    resolver::Resolver,
+    watch::NetworkWatch,
 };
 
 mod change;
 mod inbound;
 
 /// A request of a peer that the engine has not answered.
-struct Open {
+struct OpenExchange {
     link: Link,
     channel: Channel,
     request: InboundRequestId,
     reply: ResponseChannel<Frame>,
     /// It is held until the answer, since the engine still has the request in memory.
-    _room: Option<Arc<Reservation>>,
+    _reservation: Option<Arc<Reservation>>,
 }
 
 /// The swarm, with all that is tracked about its links, dials and requests.
@@ -57,13 +57,13 @@ pub(super) struct SwarmLoop {
     swarm: Swarm<Behaviour>,
     outbox: Outbox,
     links: Links,
-    dialling: Dialling,
-    names: Names,
-    pacing: Pacing,
-    carries: bool,
+    dials: DialScheduler,
+    resolver: Resolver,
+    pacing: NetworkTiming,
+    forwards_hints: bool,
     subscribed: EverSubscribed,
     /// The rate limit for the hints of all neighbours together.
-    hints: Bucket,
+    hint_limit: Bucket,
     /// Whether the configuration always allows dialling this machine.
     dials_itself: bool,
     /// Whether we listen on loopback only, or not at all.
@@ -76,18 +76,18 @@ pub(super) struct SwarmLoop {
     /// repeats.
     is_expected_new: bool,
     routes: Routes,
-    watch: Watch,
+    watch: NetworkWatch,
     /// Links that may be dead and have a session request pending, each with its deadline for an
     /// answer.
-    on_trial: HashMap<Link, Instant>,
+    answer_deadlines: HashMap<Link, Instant>,
     listening: Vec<(ListenerId, Multiaddr)>,
     /// Our unanswered requests.
     requests: HashMap<(Channel, OutboundRequestId), (OutboundId, Link)>,
-    open: HashMap<Exchange, Open>,
-    by_request: HashMap<(Channel, InboundRequestId), Exchange>,
+    open_exchanges: HashMap<Exchange, OpenExchange>,
+    exchange_by_request: HashMap<(Channel, InboundRequestId), Exchange>,
     /// Answers that were passed to libp2p and are not yet on the wire.
     flushing: HashSet<(Channel, InboundRequestId)>,
-    last_answer: Option<Instant>,
+    last_answer_at: Option<Instant>,
     last_exchange: u64,
     sweep_at: Option<Instant>,
     /// Links that are closed as soon as their last answer has had time to arrive.
@@ -104,7 +104,7 @@ enum PortSharing {
 /// Binds the addresses, and spawns the loop on the current runtime.
 pub(super) fn start(
     config: NetworkConfig,
-    connection_limits: Seats,
+    connection_limits: ConnectionLimits,
     events: mpsc::Sender<NetworkEvent>,
 ) -> Result<mpsc::Sender<NetworkCommand>, StartError> {
     let driver = SwarmLoop::new(config, connection_limits, events)?;
@@ -116,7 +116,7 @@ pub(super) fn start(
 impl SwarmLoop {
     fn new(
         config: NetworkConfig,
-        connection_limits: Seats,
+        connection_limits: ConnectionLimits,
         events: mpsc::Sender<NetworkEvent>,
     ) -> Result<Self, StartError> {
         if std::env::var_os("SSLKEYLOGFILE").is_some() {
@@ -125,11 +125,9 @@ impl SwarmLoop {
 
         let subscribed = EverSubscribed::default();
         let hints = Bucket::full(connection_limits.hints, Instant::now());
-        let mut swarm =
-            behaviour::swarm(&config, connection_limits, subscribed.clone()).map_err(|error| {
-                StartError::Setup {
-                    reason: error.to_string(),
-                }
+        let mut swarm = behaviour::build_swarm(&config, connection_limits, subscribed.clone())
+            .map_err(|error| StartError::Setup {
+                reason: error.to_string(),
             })?;
         let sharing = if config.shares_ports {
             PortSharing::Shared
@@ -142,26 +140,26 @@ impl SwarmLoop {
             swarm,
             outbox: Outbox::new(events),
             links: Links::default(),
-            dialling: Dialling::default(),
-            names: Names::default(),
+            dials: DialScheduler::default(),
+            resolver: Resolver::default(),
             pacing: config.pacing,
-            carries: config.carry_for_others,
+            forwards_hints: config.forwards_hints,
             subscribed,
-            hints,
+            hint_limit: hints,
             dials_itself: config.dials_itself,
             listens_locally,
             is_hidden: false,
             expected: Vec::new(),
             is_expected_new: false,
-            routes: Routes::now(),
-            watch: Watch::new(Instant::now()),
-            on_trial: HashMap::new(),
+            routes: Routes::query(),
+            watch: NetworkWatch::new(Instant::now()),
+            answer_deadlines: HashMap::new(),
             listening: Vec::new(),
             requests: HashMap::new(),
-            open: HashMap::new(),
-            by_request: HashMap::new(),
+            open_exchanges: HashMap::new(),
+            exchange_by_request: HashMap::new(),
             flushing: HashSet::new(),
-            last_answer: None,
+            last_answer_at: None,
             last_exchange: 0,
             sweep_at: None,
             closing: HashMap::new(),
@@ -174,7 +172,7 @@ impl SwarmLoop {
         loop {
             let wake_at = self.wake_at();
             tokio::select! {
-                event = self.swarm.select_next_some() => self.on_swarm(event),
+                event = self.swarm.select_next_some() => self.on_swarm_event(event),
                 command = commands.recv() => match command {
                     Some(NetworkCommand::Shutdown { done }) => {
                         return self.shut_down(Some(done)).await;
@@ -182,11 +180,11 @@ impl SwarmLoop {
                     Some(command) => self.on_command(command),
                     None => return self.shut_down(None).await,
                 },
-                (name, addresses) = self.names.next() => {
-                    self.dialling.found(&name, &addresses, Instant::now());
-                    self.dial_due(Instant::now());
+                (name, addresses) = self.resolver.next() => {
+                    self.dials.on_resolved(&name, &addresses, Instant::now());
+                    self.advance_dials(Instant::now());
                 }
-                () = self.outbox.ready() => self.outbox.push(),
+                () = self.outbox.ready() => self.outbox.flush(),
                 () = sleep_until(wake_at) => self.on_clock(),
             }
         }
@@ -194,26 +192,34 @@ impl SwarmLoop {
 
     /// Schedules a sweep if one is needed, and returns the earliest deadline.
     fn wake_at(&mut self) -> Option<Instant> {
-        if self.sweep_at.is_none() && self.links.need_a_sweep() {
+        if self.sweep_at.is_none() && self.links.needs_sweep() {
             let interval = (self.pacing.stranger_idle / 4).min(Duration::from_secs(5));
             self.sweep_at = Some(Instant::now() + interval);
         }
 
-        let timers = [self.sweep_at, self.dialling.next_at(), self.look_at()];
-        let link_deadlines = self.closing.values().chain(self.on_trial.values()).copied();
+        let timers = [
+            self.sweep_at,
+            self.dials.next_deadline(),
+            self.next_change_check(),
+        ];
+        let link_deadlines = self
+            .closing
+            .values()
+            .chain(self.answer_deadlines.values())
+            .copied();
         timers.into_iter().flatten().chain(link_deadlines).min()
     }
 
     fn on_clock(&mut self) {
         let now = Instant::now();
-        if self.look_at().is_some() {
-            self.look_for_change(now);
+        if self.next_change_check().is_some() {
+            self.check_for_change(now);
         }
 
-        self.give_up_silent_links(now);
-        self.dial_due(now);
+        self.close_silent_links(now);
+        self.advance_dials(now);
         for (link, _) in self.closing.extract_if(|_, deadline| *deadline <= now) {
-            if let Some((peer, _)) = self.links.of_link(link) {
+            if let Some((peer, _)) = self.links.by_link_mut(link) {
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
         }
@@ -249,14 +255,14 @@ impl SwarmLoop {
                 channel,
                 bytes,
             } => {
-                if let Err(reason) = self.request(outbound_id, link, channel, bytes) {
-                    self.outbox.must(NetworkEvent::Failed {
+                if let Err(reason) = self.send_request(outbound_id, link, channel, bytes) {
+                    self.outbox.send(NetworkEvent::Failed {
                         outbound_id,
                         reason,
                     });
                 }
             }
-            NetworkCommand::Answer { exchange, bytes } => self.answer(exchange, bytes),
+            NetworkCommand::Answer { exchange, bytes } => self.send_answer(exchange, bytes),
             NetworkCommand::Refuse { exchange } => drop(self.close_exchange(exchange)),
             NetworkCommand::Close { link } => self.close_link(link),
             NetworkCommand::Publish { topic, bytes } => self.publish_hint(topic, bytes),
@@ -271,7 +277,7 @@ impl SwarmLoop {
             }
             NetworkCommand::Listen { addresses, done } => {
                 // The caller may have stopped waiting.
-                let _ = done.send(self.listen_instead(&addresses));
+                let _ = done.send(self.replace_listeners(&addresses));
             }
             NetworkCommand::Hide => self.hide(),
             NetworkCommand::Shutdown { .. } => unreachable!("the loop takes it first"),
@@ -282,30 +288,30 @@ impl SwarmLoop {
         self.poll_routes();
         let now = Instant::now();
         // A change that came before this dial is no reason to repeat it, or to doubt its link.
-        self.look_for_change(now);
+        self.check_for_change(now);
 
-        let allows_loopback = self.may_dial_itself()(addresses);
+        let allows_loopback = self.loopback_policy()(addresses);
         let is_pairing = self.is_expected_new
             && addresses
                 .iter()
                 .any(|address| self.expected.contains(address));
         if let Err(reason) = self
-            .dialling
+            .dials
             .begin(outbound_id, addresses, allows_loopback, now)
         {
-            self.dial_failed(outbound_id, reason);
+            self.report_dial_failure(outbound_id, reason);
         } else if is_pairing {
             self.is_expected_new = false;
-            self.dialling
-                .be_patient(outbound_id, self.pacing.connect_timeout);
+            self.dials
+                .retry_if_stalled(outbound_id, self.pacing.connect_timeout);
         }
 
-        self.dial_due(now);
+        self.advance_dials(now);
     }
 
     /// Disconnects a link's peer, as soon as our last answer has had time to arrive.
     fn close_link(&mut self, link: Link) {
-        let Some((peer, state)) = self.links.of_link(link) else {
+        let Some((peer, state)) = self.links.by_link_mut(link) else {
             return;
         };
         if let Some(until) = state.lingers_until.filter(|until| Instant::now() < *until) {
@@ -328,15 +334,15 @@ impl SwarmLoop {
 
     /// Lifts the limits for strangers from a peer that has proved itself.
     fn protect(&mut self, link: Link) {
-        let Some((peer, state)) = self.links.of_link(link) else {
+        let Some((peer, state)) = self.links.by_link_mut(link) else {
             return;
         };
         if let Some(from) = state.called_from.take() {
-            self.outbox.may(NetworkEvent::Reached { from });
+            self.outbox.try_send(NetworkEvent::Reached { from });
         }
 
-        state.protected = true;
-        state.used = Instant::now();
+        state.is_protected = true;
+        state.last_used_at = Instant::now();
         let behaviour = self.swarm.behaviour_mut();
         behaviour.admission.protect(&peer);
         behaviour.session.set_proven(&peer);
@@ -348,15 +354,15 @@ impl SwarmLoop {
     }
 
     /// Returns a predicate for whether a dial of some addresses may lead to this machine.
-    fn may_dial_itself(&self) -> impl Fn(&[String]) -> bool + use<> {
-        let always = self.is_local() || self.routes.lead_nowhere();
+    fn loopback_policy(&self) -> impl Fn(&[String]) -> bool + use<> {
+        let always = self.is_local() || self.routes.lack_default_route();
         let expected = self.expected.clone();
         move |addresses| always || addresses.iter().any(|address| expected.contains(address))
     }
 
-    fn dial_failed(&mut self, outbound_id: OutboundId, reason: DialFailure) {
-        self.watch.failed(Instant::now());
-        self.outbox.must(NetworkEvent::DialFailed {
+    fn report_dial_failure(&mut self, outbound_id: OutboundId, reason: DialFailure) {
+        self.watch.record_failure(Instant::now());
+        self.outbox.send(NetworkEvent::DialFailed {
             outbound_id,
             reason,
         });
@@ -376,7 +382,7 @@ impl SwarmLoop {
     }
 
     /// Listens at these addresses, after [`Self::hide`] or in place of the loopback listeners.
-    fn listen_instead(&mut self, addresses: &[String]) -> Result<(), StartError> {
+    fn replace_listeners(&mut self, addresses: &[String]) -> Result<(), StartError> {
         if self.is_hidden {
             listen(&mut self.swarm, addresses, PortSharing::Exclusive)?;
             self.is_hidden = false;
@@ -416,18 +422,18 @@ impl SwarmLoop {
 
     /// Reports the attempts that are exhausted, starts the lookups, and dials each address that is
     /// due.
-    fn dial_due(&mut self, now: Instant) {
-        for (outbound_id, reason) in self.dialling.take_hopeless(now) {
-            self.dial_failed(outbound_id, reason);
+    fn advance_dials(&mut self, now: Instant) {
+        for (outbound_id, reason) in self.dials.take_exhausted(now) {
+            self.report_dial_failure(outbound_id, reason);
         }
 
-        for name in self.dialling.open_names() {
-            self.names.ask(name.clone());
+        for name in self.dials.unresolved_names() {
+            self.resolver.look_up(name.clone());
         }
 
-        while let Some((outbound_id, address)) = self.dialling.due(now) {
-            if let Some(destination) = reach::ip(&address) {
-                self.watch.dialling(destination);
+        while let Some((outbound_id, address)) = self.dials.take_due(now) {
+            if let Some(destination) = reach::ip_of(&address) {
+                self.watch.track_destination(destination);
             }
 
             let options = DialOpts::unknown_peer_id()
@@ -435,7 +441,7 @@ impl SwarmLoop {
                 .allocate_new_port()
                 .build();
             let connection = options.connection_id();
-            self.dialling.started(outbound_id, connection, now);
+            self.dials.on_started(outbound_id, connection, now);
 
             // An error here raises no event.
             if let Err(error) = self.swarm.dial(options) {
@@ -451,10 +457,10 @@ impl SwarmLoop {
             DialError::Denied { .. } => DialFailure::Busy,
             _ => DialFailure::Unreachable,
         };
-        if let Some(outbound_id) = self.dialling.outbound_id(connection)
-            && let Some(reason) = self.dialling.failed(outbound_id, connection, failure, now)
+        if let Some(outbound_id) = self.dials.outbound_id(connection)
+            && let Some(reason) = self.dials.on_failed(outbound_id, connection, failure, now)
         {
-            self.dial_failed(outbound_id, reason);
+            self.report_dial_failure(outbound_id, reason);
         }
     }
 
@@ -467,14 +473,14 @@ impl SwarmLoop {
     }
 
     /// Sends a request, if the link exists and has capacity for it.
-    fn request(
+    fn send_request(
         &mut self,
         outbound_id: OutboundId,
         link: Link,
         channel: Channel,
         bytes: Vec<u8>,
     ) -> Result<(), RequestFailure> {
-        let (peer, state) = self.links.of_link(link).ok_or(RequestFailure::Gone)?;
+        let (peer, state) = self.links.by_link_mut(link).ok_or(RequestFailure::Gone)?;
         if bytes.len() > frame_max_bytes(channel) {
             return Err(RequestFailure::TooLarge);
         }
@@ -483,11 +489,11 @@ impl SwarmLoop {
         }
 
         state.requests += 1;
-        state.used = Instant::now();
+        state.last_used_at = Instant::now();
         if state.is_doubted && channel == Channel::Session {
-            self.on_trial
+            self.answer_deadlines
                 .entry(link)
-                .or_insert(state.used + limits::DOUBTED_ANSWER);
+                .or_insert(state.last_used_at + limits::DOUBTED_LINK_TIMEOUT);
         }
 
         let request = self.exchanges(channel).request(&peer, bytes);
@@ -496,7 +502,7 @@ impl SwarmLoop {
         Ok(())
     }
 
-    fn answer(&mut self, exchange: Exchange, bytes: Vec<u8>) {
+    fn send_answer(&mut self, exchange: Exchange, bytes: Vec<u8>) {
         let Some(open) = self.close_exchange(exchange) else {
             return;
         };
@@ -507,10 +513,10 @@ impl SwarmLoop {
 
         if self.exchanges(open.channel).answer(open.reply, bytes) {
             self.flushing.insert((open.channel, open.request));
-            self.last_answer = Some(Instant::now());
+            self.last_answer_at = Some(Instant::now());
             // A session resends what a closed connection lost, but a pairing can't.
             if open.channel == Channel::Pair
-                && let Some((_, state)) = self.links.of_link(open.link)
+                && let Some((_, state)) = self.links.by_link_mut(open.link)
             {
                 state.lingers_until = Some(Instant::now() + limits::SHUTDOWN_LINGER);
             }
@@ -518,12 +524,13 @@ impl SwarmLoop {
     }
 
     /// Removes an open exchange. Dropping the result refuses the request.
-    fn close_exchange(&mut self, exchange: Exchange) -> Option<Open> {
-        let open = self.open.remove(&exchange)?;
-        self.by_request.remove(&(open.channel, open.request));
-        if let Some((_, state)) = self.links.of_link(open.link) {
+    fn close_exchange(&mut self, exchange: Exchange) -> Option<OpenExchange> {
+        let open = self.open_exchanges.remove(&exchange)?;
+        self.exchange_by_request
+            .remove(&(open.channel, open.request));
+        if let Some((_, state)) = self.links.by_link_mut(open.link) {
             state.exchanges -= 1;
-            state.used = Instant::now();
+            state.last_used_at = Instant::now();
         }
         Some(open)
     }
@@ -533,7 +540,7 @@ impl SwarmLoop {
         let gossip = &mut self.swarm.behaviour_mut().gossip;
         for number in 0..limits::MAIL_TOPICS {
             let topic = gossip::topic(number);
-            if self.carries || topics.contains(&number) {
+            if self.forwards_hints || topics.contains(&number) {
                 self.subscribed.add(number);
                 if gossip.subscribe(&topic).is_err() {
                     debug!(number, "could not subscribe");
@@ -546,8 +553,8 @@ impl SwarmLoop {
 
     /// Refuses what is unanswered, flushes answers, closes connections and sockets.
     async fn shut_down(mut self, done: Option<oneshot::Sender<()>>) {
-        self.open.clear();
-        self.by_request.clear();
+        self.open_exchanges.clear();
+        self.exchange_by_request.clear();
 
         if tokio::time::timeout(limits::SHUTDOWN_GRACE, self.flush_and_disconnect())
             .await
@@ -566,13 +573,13 @@ impl SwarmLoop {
     async fn flush_and_disconnect(&mut self) {
         while !self.flushing.is_empty() {
             let event = self.swarm.select_next_some().await;
-            self.note_flushed(&event);
+            self.track_flushed_answer(&event);
         }
 
         // libp2p reports an answer as sent once it is buffered, and closing the connection would
         // discard the buffer.
         let lingers_until = self
-            .last_answer
+            .last_answer_at
             .map(|answered_at| answered_at + limits::SHUTDOWN_LINGER);
         while lingers_until.is_some_and(|until| Instant::now() < until) {
             tokio::select! {
@@ -609,7 +616,7 @@ fn listen(
     // All ports are checked before any is bound, or our own listeners would look like conflicts.
     for (address, parsed) in addresses.iter().zip(&parsed) {
         if sharing == PortSharing::Exclusive
-            && let Some(port) = ports::taken(parsed)
+            && let Some(port) = ports::taken_port(parsed)
         {
             return Err(StartError::PortTaken {
                 address: address.clone(),
@@ -636,7 +643,7 @@ fn listen(
             }
         }
     }
-    Ok(parsed.iter().all(reach::is_local))
+    Ok(parsed.iter().all(reach::is_loopback))
 }
 
 async fn sleep_until(deadline: Option<Instant>) {
@@ -646,7 +653,7 @@ async fn sleep_until(deadline: Option<Instant>) {
     }
 }
 
-fn without_key(address: &Multiaddr) -> Multiaddr {
+fn without_peer_id(address: &Multiaddr) -> Multiaddr {
     address
         .iter()
         .filter(|part| !matches!(part, Protocol::P2p(_)))
@@ -675,7 +682,8 @@ mod tests {
                 listen: addresses,
                 ..NetworkConfig::default()
             };
-            let driver = SwarmLoop::new(config, Seats::default(), mpsc::channel(1).0).unwrap();
+            let driver =
+                SwarmLoop::new(config, ConnectionLimits::default(), mpsc::channel(1).0).unwrap();
             assert_eq!(driver.is_local(), dials_itself, "{listen:?}");
         }
     }

@@ -1,7 +1,7 @@
 //! A request-response behaviour whose codec knows its peer.
 //!
 //! It is a thin wrapper around libp2p's behaviour, which gives a codec no way to learn the peer.
-//! Here each connection's codec receives its peer's [`Standing`] when it is cloned, and the driver
+//! Here each connection's codec receives its peer's [`PeerQuota`] when it is cloned, and the driver
 //! raises that budget once the peer has proved itself.
 
 use std::{
@@ -22,21 +22,21 @@ use libp2p::{
     },
 };
 
-use crate::codec::{Frame, FrameBounds, FrameCodec, Standing};
+use crate::codec::{Frame, FrameBounds, FrameCodec, PeerQuota};
 
 type Inner = rr::Behaviour<FrameCodec>;
 
 pub(super) type ExchangesEvent = rr::Event<Frame, Frame>;
 
 struct PeerBudget {
-    standing: Arc<Standing>,
+    quota: Arc<PeerQuota>,
     connections: usize,
 }
 
 /// A request-response protocol with a memory budget for each peer.
 pub(super) struct Exchanges {
     inner: Inner,
-    hand: Arc<Mutex<Option<Arc<Standing>>>>,
+    next_quota: Arc<Mutex<Option<Arc<PeerQuota>>>>,
     own_bytes: usize,
     peers: HashMap<PeerId, PeerBudget>,
 }
@@ -49,7 +49,7 @@ impl Exchanges {
         timeout: Duration,
     ) -> Self {
         let codec = FrameCodec::new(bounds);
-        let next_quota = Arc::clone(&codec.hand);
+        let next_quota = Arc::clone(&codec.next_quota);
         let config = rr::Config::default()
             .with_request_timeout(timeout)
             .with_max_concurrent_streams(streams);
@@ -57,7 +57,7 @@ impl Exchanges {
         let inner = Inner::with_codec(codec, protocols, config);
         Self {
             inner,
-            hand: next_quota,
+            next_quota,
             own_bytes: bounds.own_bytes,
             peers: HashMap::new(),
         }
@@ -77,17 +77,17 @@ impl Exchanges {
     /// Moves a peer from the strangers' memory budget to that of proven peers.
     pub(super) fn set_proven(&mut self, peer: &PeerId) {
         if let Some(peer) = self.peers.get(peer) {
-            peer.standing.set_proven();
+            peer.quota.set_proven();
         }
     }
 
-    /// Provides the peer's [`Standing`] to the codec clone that libp2p is about to make.
-    fn hand_over(&mut self, peer: PeerId) {
+    /// Provides the peer's [`PeerQuota`] to the codec clone that libp2p is about to make.
+    fn prepare_quota(&mut self, peer: PeerId) {
         let entry = self.peers.entry(peer).or_insert_with(|| PeerBudget {
-            standing: Standing::stranger(self.own_bytes),
+            quota: PeerQuota::for_stranger(self.own_bytes),
             connections: 0,
         });
-        *locked(&self.hand) = Some(Arc::clone(&entry.standing));
+        *locked(&self.next_quota) = Some(Arc::clone(&entry.quota));
     }
 
     /// Forgets a peer whose connection another behaviour refused.
@@ -114,7 +114,7 @@ impl NetworkBehaviour for Exchanges {
         local: &Multiaddr,
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
-        self.hand_over(peer);
+        self.prepare_quota(peer);
         self.inner
             .handle_established_inbound_connection(id, peer, local, remote)
     }
@@ -127,7 +127,7 @@ impl NetworkBehaviour for Exchanges {
         role: Endpoint,
         port: PortUse,
     ) -> Result<THandler<Self>, ConnectionDenied> {
-        self.hand_over(peer);
+        self.prepare_quota(peer);
         self.inner
             .handle_established_outbound_connection(id, peer, address, role, port)
     }

@@ -20,8 +20,8 @@ use libp2p::{
 /// Listens with one transport, and makes another for each dial.
 pub(super) struct FreshKeys<T> {
     listening: T,
-    own: PeerId,
-    make: Box<dyn Fn(&Keypair) -> T + Send>,
+    own_id: PeerId,
+    make_transport: Box<dyn Fn(&Keypair) -> T + Send>,
 }
 
 impl<T> FreshKeys<T> {
@@ -31,8 +31,8 @@ impl<T> FreshKeys<T> {
     ) -> Self {
         Self {
             listening: make(listening_key),
-            own: listening_key.public().to_peer_id(),
-            make: Box::new(make),
+            own_id: listening_key.public().to_peer_id(),
+            make_transport: Box::new(make),
         }
     }
 }
@@ -64,9 +64,9 @@ where
         address: Multiaddr,
         options: DialOpts,
     ) -> Result<Self::Dial, TransportError<Self::Error>> {
-        let dial = (self.make)(&Keypair::generate_ed25519()).dial(address, options)?;
+        let dial = (self.make_transport)(&Keypair::generate_ed25519()).dial(address, options)?;
         // Our own id is left as it is, so that libp2p notices a node that dials itself.
-        let own = self.own;
+        let own = self.own_id;
         let anonymize = move |(peer, muxer)| {
             let id = if peer == own { own } else { PeerId::random() };
             (id, muxer)

@@ -137,7 +137,7 @@ fn score_parameters() -> (PeerScoreParams, PeerScoreThresholds) {
 }
 
 /// Builds the behaviour. `subscribed` is shared with the driver, which subscribes.
-pub(super) fn gossip(subscribed: EverSubscribed) -> Result<Gossip, String> {
+pub(super) fn build_gossip(subscribed: EverSubscribed) -> Result<Gossip, String> {
     let mut config = ConfigBuilder::default();
     config
         .validation_mode(ValidationMode::Anonymous)

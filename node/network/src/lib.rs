@@ -19,12 +19,12 @@
 //! Addresses are multiaddrs in text form. Their scope can be checked without starting the network:
 //!
 //! ```
-//! use allod_network::{any_public, only_here};
+//! use allod_network::{any_public, is_unreachable_from_outside};
 //!
-//! assert!(only_here(&["/ip4/127.0.0.1/tcp/4001".to_owned()]));
+//! assert!(is_unreachable_from_outside(&["/ip4/127.0.0.1/tcp/4001".to_owned()]));
 //!
 //! let at_home = ["/ip4/192.168.1.20/udp/4001/quic-v1".to_owned()];
-//! assert!(!only_here(&at_home) && !any_public(&at_home));
+//! assert!(!is_unreachable_from_outside(&at_home) && !any_public(&at_home));
 //!
 //! assert!(any_public(&["/dns/shop.example/tcp/4001".to_owned()]));
 //! ```
@@ -60,7 +60,7 @@ pub use allod_protocol::{
     step::effect::Channel,
 };
 pub use codec::Received;
-pub use reach::{any_public, is_neighbour, only_here};
+pub use reach::{any_public, is_neighbour, is_unreachable_from_outside};
 
 const fn frame_max_bytes(channel: Channel) -> usize {
     match channel {
@@ -210,7 +210,7 @@ pub enum NetworkCommand {
 
 /// Timeouts and intervals, which tests shorten. The defaults are those of [`limits`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Pacing {
+pub struct NetworkTiming {
     pub connect_timeout: Duration,
     pub stranger_idle: Duration,
     pub request_timeout: Duration,
@@ -219,7 +219,7 @@ pub struct Pacing {
     pub flood_silence: Duration,
 }
 
-impl Default for Pacing {
+impl Default for NetworkTiming {
     fn default() -> Self {
         Self {
             connect_timeout: limits::CONNECT_TIMEOUT,
@@ -245,11 +245,11 @@ pub struct NetworkConfig {
     /// wants that.
     pub shares_ports: bool,
     /// Subscribe to all mailbox topics, and forward hints to their subscribers.
-    pub carry_for_others: bool,
+    pub forwards_hints: bool,
     /// The prologue of Noise, which both ends of a TCP connection must share. It is empty but for
     /// the nodes of a demo, which no other node may reach.
     pub noise_prologue: &'static [u8],
-    pub pacing: Pacing,
+    pub pacing: NetworkTiming,
 }
 
 /// Why the network did not start.
@@ -286,5 +286,5 @@ pub fn start(
     config: NetworkConfig,
     events: mpsc::Sender<NetworkEvent>,
 ) -> Result<mpsc::Sender<NetworkCommand>, StartError> {
-    driver::start(config, admission::Seats::default(), events)
+    driver::start(config, admission::ConnectionLimits::default(), events)
 }

@@ -86,9 +86,9 @@ pub(crate) const ADDRESS_CONNECTIONS_BURST: u32 = 32;
 pub(crate) const ADDRESS_CONNECTIONS_PER_SECOND: u32 = 4;
 /// The tokens that an address loses for a broken rule. It then waits 8 s if its bucket was full,
 /// and 16 s if it was empty.
-pub(crate) const ADDRESS_FINE: u32 = 64;
+pub(crate) const ADDRESS_PENALTY_TOKENS: u32 = 64;
 /// Addresses whose buckets are remembered.
-pub(crate) const ADDRESSES_KNOWN: usize = 4096;
+pub(crate) const TRACKED_ADDRESSES_MAX: usize = 4096;
 /// The burst of connections from all addresses together. Those of proven peers are refunded.
 pub(crate) const NEWCOMERS_BURST: u32 = 64;
 /// Connections per second of all strangers after the burst. Their handshakes and streams take a few
@@ -163,13 +163,13 @@ pub(crate) const WATCH_AFTER_FAILURE: Duration = Duration::from_secs(330);
 pub(crate) const WATCHED_DESTINATIONS: usize = 64;
 /// How long a link has to answer a session request after a network change. A new dial then still
 /// fits into five seconds.
-pub(crate) const DOUBTED_ANSWER: Duration = Duration::from_millis(1500);
+pub(crate) const DOUBTED_LINK_TIMEOUT: Duration = Duration::from_millis(1500);
 
 /// Commands waiting for the driver.
 pub(crate) const COMMANDS_WAITING: usize = 256;
 /// Events that the driver queues while the engine does not take them. Beyond this no stranger is
 /// admitted.
-pub(crate) const EVENTS_KEPT: usize = 4096;
+pub(crate) const EVENT_BACKLOG_MAX: usize = 4096;
 /// How long a connection stays open after its last answer, at shutdown or after a pairing, so that
 /// a slow line can deliver it.
 pub(crate) const SHUTDOWN_LINGER: Duration = Duration::from_millis(300);
@@ -193,7 +193,7 @@ const _: () = {
             && STRANGERS_PER_ADDRESS < STRANGERS_IN
     );
     assert!(
-        ADDRESS_FINE >= ADDRESS_CONNECTIONS_BURST
+        ADDRESS_PENALTY_TOKENS >= ADDRESS_CONNECTIONS_BURST
             && STRANGERS_PER_ADDRESS <= ADDRESS_CONNECTIONS_BURST as usize
     );
 
@@ -225,7 +225,7 @@ const _: () = {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Pacing;
+    use crate::NetworkTiming;
 
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     struct Limit {
@@ -265,8 +265,8 @@ mod tests {
         STRANGERS_IN ["connections"] "established, then closed": "a_node_full_of_strangers_closes_the_next_and_takes_a_new_one_when_one_is_proven";
         ADDRESS_CONNECTIONS_BURST ["connections"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
         ADDRESS_CONNECTIONS_PER_SECOND ["connections/s"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
-        ADDRESS_FINE ["connections"] "cut": "an_address_that_was_fined_waits_and_others_do_not";
-        ADDRESSES_KNOWN ["addresses"] "the one nearest to a new one is forgotten":
+        ADDRESS_PENALTY_TOKENS ["connections"] "cut": "an_address_that_was_fined_waits_and_others_do_not";
+        TRACKED_ADDRESSES_MAX ["addresses"] "the one nearest to a new one is forgotten":
             "the_number_of_addresses_kept_in_mind_ends_and_the_fined_stay";
         NEWCOMERS_BURST ["connections"] "cut": "strangers_from_everywhere_have_a_pace_together";
         NEWCOMERS_PER_SECOND ["connections/s"] "cut": "strangers_from_everywhere_have_a_pace_together";
@@ -324,9 +324,9 @@ mod tests {
         WATCH_AFTER_FAILURE ["ms"] "no more looks": "the_network_is_watched_only_while_something_waits_for_it";
         WATCHED_DESTINATIONS ["addresses"] "the oldest is forgotten":
             "the_routes_of_the_latest_destinations_are_watched";
-        DOUBTED_ANSWER ["ms"] "LinkDown": "after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay";
+        DOUBTED_LINK_TIMEOUT ["ms"] "LinkDown": "after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay";
         COMMANDS_WAITING ["commands"] "the engine waits": "commands_wait_in_a_channel_that_ends";
-        EVENTS_KEPT ["events"] "no stranger is let in": "the_number_of_kept_events_is_told";
+        EVENT_BACKLOG_MAX ["events"] "no stranger is let in": "the_number_of_kept_events_is_told";
         SHUTDOWN_LINGER ["ms"] "the connection closes": "a_shutdown_flushes_the_last_answer_and_declines_the_rest";
         SHUTDOWN_GRACE ["ms"] "connections are cut": "a_shutdown_does_not_wait_for_a_peer_that_reads_nothing";
     };
@@ -387,14 +387,14 @@ mod tests {
 
     #[test]
     fn the_periods_that_tests_shorten_are_these_everywhere_else() {
-        let Pacing {
+        let NetworkTiming {
             connect_timeout,
             stranger_idle,
             request_timeout,
             ping_interval,
             ping_timeout,
             flood_silence,
-        } = Pacing::default();
+        } = NetworkTiming::default();
         assert_eq!(
             [
                 connect_timeout,

@@ -8,17 +8,17 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_platform::bucket::{Bucket, Pace};
+use allod_platform::bucket::{Bucket, Rate};
 use libp2p::PeerId;
 
 use crate::{Link, limits};
 
 /// What is tracked about one connected peer.
-const HINT_PACE: Pace = Pace {
+const HINT_PACE: Rate = Rate {
     burst: limits::HINTS_BURST,
     per_second: limits::HINTS_PER_SECOND,
 };
-const REQUEST_PACE: Pace = Pace {
+const REQUEST_PACE: Rate = Rate {
     burst: limits::STRANGER_REQUESTS_BURST,
     per_second: limits::STRANGER_REQUESTS_PER_SECOND,
 };
@@ -27,29 +27,29 @@ pub(super) struct LinkState {
     pub(super) link: Link,
     /// Whether the engine was notified of this link. While the engine is far behind, strangers are
     /// closed unannounced.
-    pub(super) announced: bool,
-    pub(super) protected: bool,
+    pub(super) is_announced: bool,
+    pub(super) is_protected: bool,
     /// The public address from which the peer called us, until it has proved itself.
     pub(super) called_from: Option<std::net::IpAddr>,
     /// The number of our unanswered requests.
     pub(super) requests: usize,
     /// The number of the peer's unanswered requests.
     pub(super) exchanges: usize,
-    pub(super) used: Instant,
+    pub(super) last_used_at: Instant,
     /// Until then, our last answer in a pairing may still be in transit.
     pub(super) lingers_until: Option<Instant>,
     /// Whether our network has changed since the peer's last message.
     pub(super) is_doubted: bool,
-    pub(super) hints: Bucket,
-    pub(super) asks: Bucket,
+    pub(super) hint_limit: Bucket,
+    pub(super) request_limit: Bucket,
     /// A flooding peer is muted until then.
-    pub(super) silent_until: Option<Instant>,
+    pub(super) muted_until: Option<Instant>,
 }
 
 impl LinkState {
     fn is_idle_stranger(&self, now: Instant, idle: Duration) -> bool {
         let busy = self.requests + self.exchanges > 0;
-        !self.protected && !busy && now.saturating_duration_since(self.used) >= idle
+        !self.is_protected && !busy && now.saturating_duration_since(self.last_used_at) >= idle
     }
 }
 
@@ -58,28 +58,28 @@ impl LinkState {
 pub(super) struct Links {
     by_peer: HashMap<PeerId, LinkState>,
     by_link: HashMap<Link, PeerId>,
-    last: u64,
+    last_number: u64,
 }
 
 impl Links {
     /// Creates the link of a stranger, and returns its number.
     pub(super) fn add(&mut self, peer: PeerId, is_announced: bool, now: Instant) -> Link {
-        self.last += 1;
-        let link = Link(self.last);
+        self.last_number += 1;
+        let link = Link(self.last_number);
 
         let state = LinkState {
             link,
-            announced: is_announced,
-            protected: false,
+            is_announced,
+            is_protected: false,
             called_from: None,
             requests: 0,
             exchanges: 0,
-            used: now,
+            last_used_at: now,
             lingers_until: None,
             is_doubted: false,
-            hints: Bucket::full(HINT_PACE, now),
-            asks: Bucket::full(REQUEST_PACE, now),
-            silent_until: None,
+            hint_limit: Bucket::full(HINT_PACE, now),
+            request_limit: Bucket::full(REQUEST_PACE, now),
+            muted_until: None,
         };
 
         self.by_peer.insert(peer, state);
@@ -93,11 +93,11 @@ impl Links {
         Some(state)
     }
 
-    pub(super) fn of_peer(&mut self, peer: &PeerId) -> Option<&mut LinkState> {
+    pub(super) fn by_peer_mut(&mut self, peer: &PeerId) -> Option<&mut LinkState> {
         self.by_peer.get_mut(peer)
     }
 
-    pub(super) fn of_link(&mut self, link: Link) -> Option<(PeerId, &mut LinkState)> {
+    pub(super) fn by_link_mut(&mut self, link: Link) -> Option<(PeerId, &mut LinkState)> {
         let peer = *self.by_link.get(&link)?;
         self.by_peer.get_mut(&peer).map(|state| (peer, state))
     }
@@ -109,10 +109,10 @@ impl Links {
     }
 
     /// Whether any link has a timer running.
-    pub(super) fn need_a_sweep(&self) -> bool {
+    pub(super) fn needs_sweep(&self) -> bool {
         self.by_peer
             .values()
-            .any(|state| !state.protected || state.silent_until.is_some())
+            .any(|state| !state.is_protected || state.muted_until.is_some())
     }
 
     /// Unmutes the peers whose time is over. Returns the idle strangers and the unmuted peers.
@@ -123,8 +123,8 @@ impl Links {
             if state.is_idle_stranger(now, idle) {
                 idle_strangers.push(*peer);
             }
-            if state.silent_until.take_if(|until| *until <= now).is_some() {
-                state.hints.forgive();
+            if state.muted_until.take_if(|until| *until <= now).is_some() {
+                state.hint_limit.reset_refusals();
                 unmuted.push(*peer);
             }
         }
@@ -145,9 +145,9 @@ mod tests {
             links.add(*peer, true, start);
         }
 
-        links.of_peer(&peers[1]).unwrap().protected = true;
-        links.of_peer(&peers[2]).unwrap().exchanges = 1;
-        links.of_peer(&peers[3]).unwrap().used = start + Duration::from_secs(1);
+        links.by_peer_mut(&peers[1]).unwrap().is_protected = true;
+        links.by_peer_mut(&peers[2]).unwrap().exchanges = 1;
+        links.by_peer_mut(&peers[3]).unwrap().last_used_at = start + Duration::from_secs(1);
         let minute = Duration::from_secs(60);
         assert!(
             links
@@ -163,7 +163,7 @@ mod tests {
         let mut links = Links::default();
         let peer = PeerId::random();
         let first = links.add(peer, true, Instant::now());
-        assert!(links.remove(&peer).is_some() && links.of_link(first).is_none());
+        assert!(links.remove(&peer).is_some() && links.by_link_mut(first).is_none());
         assert_ne!(links.add(peer, true, Instant::now()), first);
     }
 
@@ -173,8 +173,8 @@ mod tests {
         let start = Instant::now();
         let peer = PeerId::random();
         links.add(peer, true, start);
-        links.of_peer(&peer).unwrap().silent_until = Some(start + limits::FLOOD_SILENCE);
-        assert!(links.need_a_sweep());
+        links.by_peer_mut(&peer).unwrap().muted_until = Some(start + limits::FLOOD_SILENCE);
+        assert!(links.needs_sweep());
 
         let long = Duration::from_secs(1000);
         assert!(

@@ -2,8 +2,8 @@
 //!
 //! While the engine's channel is full, essential events (links, answers, failures) are queued here,
 //! and events that a peer can resend (requests, hints) are dropped. The request windows and the
-//! commands bound the queue, and beyond [`limits::EVENTS_KEPT`] no stranger is admitted. Commands
-//! are always accepted, since an engine that is blocked on sending would take no events.
+//! commands bound the queue, and beyond [`limits::EVENT_BACKLOG_MAX`] no stranger is admitted.
+//! Commands are always accepted, since an engine that is blocked on sending would take no events.
 
 use std::collections::VecDeque;
 
@@ -14,43 +14,43 @@ use crate::{NetworkEvent, limits};
 /// The driver's end of the event channel.
 pub(super) struct Outbox {
     events: mpsc::Sender<NetworkEvent>,
-    kept: VecDeque<NetworkEvent>,
+    backlog: VecDeque<NetworkEvent>,
 }
 
 impl Outbox {
     pub(super) fn new(events: mpsc::Sender<NetworkEvent>) -> Self {
         Self {
             events,
-            kept: VecDeque::new(),
+            backlog: VecDeque::new(),
         }
     }
 
     /// Sends or queues an event that must not be lost.
-    pub(super) fn must(&mut self, event: NetworkEvent) {
-        self.kept.push_back(event);
-        self.push();
+    pub(super) fn send(&mut self, event: NetworkEvent) {
+        self.backlog.push_back(event);
+        self.flush();
     }
 
     /// Sends an event that may be dropped, and returns whether it was sent.
-    pub(super) fn may(&mut self, event: NetworkEvent) -> bool {
-        self.kept.is_empty() && self.events.try_send(event).is_ok()
+    pub(super) fn try_send(&mut self, event: NetworkEvent) -> bool {
+        self.backlog.is_empty() && self.events.try_send(event).is_ok()
     }
 
     /// Sends a hint unless the channel is half full, and returns whether it was sent.
-    pub(super) fn hint(&mut self, topic: u8, bytes: Vec<u8>) -> bool {
+    pub(super) fn try_send_hint(&mut self, topic: u8, bytes: Vec<u8>) -> bool {
         self.events.capacity() * 2 > self.events.max_capacity()
-            && self.may(NetworkEvent::Hint { topic, bytes })
+            && self.try_send(NetworkEvent::Hint { topic, bytes })
     }
 
     /// Whether the engine is so far behind that nothing new may begin.
     pub(super) fn is_overfull(&self) -> bool {
-        self.kept.len() >= limits::EVENTS_KEPT
+        self.backlog.len() >= limits::EVENT_BACKLOG_MAX
     }
 
-    /// Waits until a queued event can be sent, and for ever if there is none. Call [`Self::push`]
+    /// Waits until a queued event can be sent, and for ever if there is none. Call [`Self::flush`]
     /// afterwards.
     pub(super) async fn ready(&self) {
-        if self.kept.is_empty() {
+        if self.backlog.is_empty() {
             return std::future::pending().await;
         }
         // The permit is released at once. `push` will get it, since this task is the only sender.
@@ -58,16 +58,16 @@ impl Outbox {
     }
 
     /// Sends as many queued events as fit.
-    pub(super) fn push(&mut self) {
-        while let Some(event) = self.kept.pop_front() {
+    pub(super) fn flush(&mut self) {
+        while let Some(event) = self.backlog.pop_front() {
             match self.events.try_send(event) {
                 Ok(()) => {}
                 Err(mpsc::error::TrySendError::Full(event)) => {
-                    self.kept.push_front(event);
+                    self.backlog.push_front(event);
                     return;
                 }
                 // The receiver is gone. The driver stops when the command channel closes too.
-                Err(mpsc::error::TrySendError::Closed(_)) => self.kept.clear(),
+                Err(mpsc::error::TrySendError::Closed(_)) => self.backlog.clear(),
             }
         }
     }
@@ -87,26 +87,26 @@ mod tests {
         let (sender, mut receiver) = mpsc::channel(2);
         let mut outbox = Outbox::new(sender);
         for link in 0..5 {
-            outbox.must(down(link));
+            outbox.send(down(link));
         }
-        assert!(!outbox.hint(0, vec![]));
+        assert!(!outbox.try_send_hint(0, vec![]));
 
         for link in 0..5 {
-            if !outbox.kept.is_empty() {
+            if !outbox.backlog.is_empty() {
                 assert_eq!(receiver.recv().await, Some(down(link)));
                 outbox.ready().await;
-                outbox.push();
+                outbox.flush();
             } else {
                 assert_eq!(receiver.recv().await, Some(down(link)));
             }
         }
-        assert!(outbox.hint(0, vec![]));
+        assert!(outbox.try_send_hint(0, vec![]));
         assert!(
-            !outbox.hint(0, vec![]),
+            !outbox.try_send_hint(0, vec![]),
             "half of the places is the most that hints get"
         );
         assert!(
-            outbox.may(down(5)),
+            outbox.try_send(down(5)),
             "and what matters more has the other half"
         );
     }
@@ -116,14 +116,14 @@ mod tests {
         let (sender, mut receiver) = mpsc::channel(1);
         let mut outbox = Outbox::new(sender);
         for link in 0..2 {
-            outbox.must(down(link));
+            outbox.send(down(link));
         }
         assert_eq!(receiver.recv().await, Some(down(0)));
         assert!(
-            !outbox.may(down(2)),
+            !outbox.try_send(down(2)),
             "there is a place, and it is the other's"
         );
-        outbox.push();
+        outbox.flush();
         assert_eq!(receiver.recv().await, Some(down(1)));
     }
 
@@ -131,11 +131,11 @@ mod tests {
     fn the_number_of_kept_events_is_told() {
         let (sender, _receiver) = mpsc::channel(1);
         let mut outbox = Outbox::new(sender);
-        for link in 0..limits::EVENTS_KEPT as u64 {
-            outbox.must(down(link));
+        for link in 0..limits::EVENT_BACKLOG_MAX as u64 {
+            outbox.send(down(link));
         }
         assert!(!outbox.is_overfull());
-        outbox.must(down(0));
+        outbox.send(down(0));
         assert!(outbox.is_overfull());
     }
 }

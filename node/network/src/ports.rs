@@ -21,8 +21,8 @@ use crate::StartError;
 const OWN_PORTS: std::ops::Range<u16> = 10_000..32_000;
 
 /// The socket address and the socket type that a multiaddr names.
-fn bound(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
-    let ip = crate::reach::ip(address)?;
+fn socket_of(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
+    let ip = crate::reach::ip_of(address)?;
     match address.iter().nth(1)? {
         Protocol::Tcp(port) => Some((SocketAddr::new(ip, port), Type::STREAM)),
         Protocol::Udp(port) => Some((SocketAddr::new(ip, port), Type::DGRAM)),
@@ -30,7 +30,7 @@ fn bound(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
     }
 }
 
-fn bind_alone(socket_address: SocketAddr, kind: Type) -> io::Result<()> {
+fn try_bind_exclusively(socket_address: SocketAddr, kind: Type) -> io::Result<()> {
     let socket = Socket::new(Domain::for_address(socket_address), kind, None)?;
     if socket_address.is_ipv6() {
         socket.set_only_v6(true)?;
@@ -44,10 +44,10 @@ fn bind_alone(socket_address: SocketAddr, kind: Type) -> io::Result<()> {
 
 /// Whether a listener at the wildcard address would also accept connections to the other.
 pub(super) fn covers(wildcard: &Multiaddr, other: &Multiaddr) -> bool {
-    let Some((broad, kind)) = bound(wildcard) else {
+    let Some((broad, kind)) = socket_of(wildcard) else {
         return false;
     };
-    let Some((narrow, other_kind)) = bound(other) else {
+    let Some((narrow, other_kind)) = socket_of(other) else {
         return false;
     };
     broad.ip().is_unspecified()
@@ -57,10 +57,10 @@ pub(super) fn covers(wildcard: &Multiaddr, other: &Multiaddr) -> bool {
 }
 
 /// The port of this address, if another program has it.
-pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
+pub(super) fn taken_port(address: &Multiaddr) -> Option<u16> {
     let (socket_address, kind) =
-        bound(address).filter(|(socket_address, _)| socket_address.port() != 0)?;
-    let error = bind_alone(socket_address, kind).err()?;
+        socket_of(address).filter(|(socket_address, _)| socket_address.port() != 0)?;
+    let error = try_bind_exclusively(socket_address, kind).err()?;
     (error.kind() == io::ErrorKind::AddrInUse).then_some(socket_address.port())
 }
 
@@ -69,19 +69,21 @@ pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
 ///
 /// # Errors
 /// If the address has no supported form, or names an IP address that this machine lacks.
-pub fn confirm(address: &str) -> Result<(), StartError> {
+pub fn check_listenable(address: &str) -> Result<(), StartError> {
     let parsed = address.parse().ok().filter(is_supported);
     let (socket_address, kind) =
         parsed
             .as_ref()
-            .and_then(bound)
+            .and_then(socket_of)
             .ok_or_else(|| StartError::BadAddress {
                 address: address.to_owned(),
             })?;
 
-    bind_alone(SocketAddr::new(socket_address.ip(), 0), kind).map_err(|error| StartError::Listen {
-        address: address.to_owned(),
-        reason: error.to_string(),
+    try_bind_exclusively(SocketAddr::new(socket_address.ip(), 0), kind).map_err(|error| {
+        StartError::Listen {
+            address: address.to_owned(),
+            reason: error.to_string(),
+        }
     })
 }
 
@@ -97,8 +99,8 @@ fn is_supported(address: &Multiaddr) -> bool {
 /// Leaves out the QUIC addresses if this system can't start QUIC, so that TCP serves alone. If none
 /// would be left, all stay, and listening says what is wrong. It needs a runtime.
 #[must_use]
-pub fn servable(addresses: Vec<String>) -> Vec<String> {
-    without_quic_unless(addresses, quic_starts)
+pub fn without_unsupported_quic(addresses: Vec<String>) -> Vec<String> {
+    without_quic_unless(addresses, can_start_quic)
 }
 
 fn without_quic_unless(addresses: Vec<String>, quic_works: fn() -> bool) -> Vec<String> {
@@ -117,19 +119,19 @@ fn without_quic_unless(addresses: Vec<String>, quic_works: fn() -> bool) -> Vec<
 
 /// QUIC needs socket options that Wine and some older systems lack. Without a loopback interface
 /// that can't be tried.
-fn quic_starts() -> bool {
+fn can_start_quic() -> bool {
     let loopback = Multiaddr::from(Ipv4Addr::LOCALHOST)
         .with(Protocol::Udp(0))
         .with(Protocol::QuicV1);
     let mut quic = quic::tokio::Transport::new(quic::Config::new(&Keypair::generate_ed25519()));
     quic.listen_on(ListenerId::next(), loopback).is_ok()
-        || bind_alone((Ipv4Addr::LOCALHOST, 0).into(), Type::DGRAM).is_err()
+        || try_bind_exclusively((Ipv4Addr::LOCALHOST, 0).into(), Type::DGRAM).is_err()
 }
 
 /// Chooses a random port that is free for both TCP and UDP. If 100 tries find none, it returns the
 /// first that it tried.
 #[must_use]
-pub fn free(rng: &mut dyn CryptoRng) -> u16 {
+pub fn choose_free(rng: &mut dyn CryptoRng) -> u16 {
     const TRIES: usize = 100;
     let width = u32::from(OWN_PORTS.end - OWN_PORTS.start);
     let mut draw = || {
@@ -153,7 +155,7 @@ fn is_free(port: u16) -> bool {
         for kind in [Type::STREAM, Type::DGRAM] {
             // Windows denies the ports that it has set aside. A system without IPv6 fails for
             // another reason.
-            if let Err(error) = bind_alone(SocketAddr::new(ip, port), kind)
+            if let Err(error) = try_bind_exclusively(SocketAddr::new(ip, port), kind)
                 && matches!(
                     error.kind(),
                     io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied
@@ -175,10 +177,10 @@ mod tests {
     #[test]
     fn a_port_that_another_has_is_taken_and_its_neighbour_is_not() {
         let udp = UdpSocket::bind("127.0.0.1:0").unwrap();
-        let at = |text: String| taken(&text.parse().unwrap());
+        let at = |text: String| taken_port(&text.parse().unwrap());
         let held = udp.local_addr().unwrap().port();
         assert_eq!(at(format!("/ip4/0.0.0.0/udp/{held}/quic-v1")), Some(held));
-        let port = free(&mut allod_platform::rng());
+        let port = choose_free(&mut allod_platform::rng());
         assert!(OWN_PORTS.contains(&port));
         assert_eq!(at(format!("/ip4/0.0.0.0/tcp/{port}")), None);
         let _held = TcpListener::bind(("0.0.0.0", port)).unwrap();
@@ -191,7 +193,7 @@ mod tests {
         let [quic, tcp] = ["/ip4/0.0.0.0/udp/1/quic-v1", "/ip4/0.0.0.0/tcp/1"]
             .map(|address| vec![address.to_owned()]);
         let both = [quic.clone(), tcp.clone()].concat();
-        assert_eq!(servable(both.clone()), both);
+        assert_eq!(without_unsupported_quic(both.clone()), both);
         assert_eq!(without_quic_unless(both, || false), tcp);
         assert_eq!(without_quic_unless(quic.clone(), || false), quic);
     }

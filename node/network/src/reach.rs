@@ -13,41 +13,41 @@ use libp2p::{Multiaddr, multiaddr::Protocol};
 
 /// The scope of an address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Reach {
+enum Scope {
     /// Unspecified, multicast or reserved.
-    Nobody,
+    Unroutable,
     /// This machine.
-    Machine,
+    Loopback,
     /// Link-local.
-    Line,
+    LinkLocal,
     /// A private network.
-    Network,
-    World,
+    Private,
+    Public,
 }
 
-impl Reach {
-    fn of(address: IpAddr) -> Self {
+impl Scope {
+    fn of_ip(address: IpAddr) -> Self {
         let address = address.to_canonical();
         if address.is_unspecified() || address.is_multicast() {
-            return Self::Nobody;
+            return Self::Unroutable;
         }
         if address.is_loopback() {
-            return Self::Machine;
+            return Self::Loopback;
         }
 
         match address {
             IpAddr::V4(address) => match address.octets() {
-                [0 | 240.., ..] => Self::Nobody,
-                [169, 254, ..] => Self::Line,
+                [0 | 240.., ..] => Self::Unroutable,
+                [169, 254, ..] => Self::LinkLocal,
                 // Carrier-grade NAT, the benchmarking range that VPNs use, and the IPv4 stand-in of
                 // IPv6-only networks.
-                [100, 64..=127, ..] | [198, 18..=19, ..] | [192, 0, 0, _] => Self::Network,
-                _ if address.is_private() => Self::Network,
-                _ => Self::World,
+                [100, 64..=127, ..] | [198, 18..=19, ..] | [192, 0, 0, _] => Self::Private,
+                _ if address.is_private() => Self::Private,
+                _ => Self::Public,
             },
-            IpAddr::V6(address) if address.is_unicast_link_local() => Self::Line,
-            IpAddr::V6(address) if address.is_unique_local() => Self::Network,
-            IpAddr::V6(_) => Self::World,
+            IpAddr::V6(address) if address.is_unicast_link_local() => Self::LinkLocal,
+            IpAddr::V6(address) if address.is_unique_local() => Self::Private,
+            IpAddr::V6(_) => Self::Public,
         }
     }
 
@@ -55,20 +55,20 @@ impl Reach {
     /// differently for others.
     fn of_name(name: &str) -> Self {
         if let Ok(address) = name.parse() {
-            return Self::of(address);
+            return Self::of_ip(address);
         }
 
         match name.rsplit_once('.') {
-            Some((_, "localhost")) => Self::Machine,
-            None if name == "localhost" => Self::Machine,
-            None | Some((_, "local" | "internal" | "lan" | "arpa")) => Self::Network,
-            Some(_) => Self::World,
+            Some((_, "localhost")) => Self::Loopback,
+            None if name == "localhost" => Self::Loopback,
+            None | Some((_, "local" | "internal" | "lan" | "arpa")) => Self::Private,
+            Some(_) => Self::Public,
         }
     }
 }
 
 /// The IP address with which a multiaddr begins.
-pub(super) fn ip(address: &Multiaddr) -> Option<IpAddr> {
+pub(super) fn ip_of(address: &Multiaddr) -> Option<IpAddr> {
     match address.iter().next()? {
         Protocol::Ip4(address) => Some(address.into()),
         Protocol::Ip6(address) => Some(address.into()),
@@ -77,14 +77,14 @@ pub(super) fn ip(address: &Multiaddr) -> Option<IpAddr> {
 }
 
 /// Whether only this machine reaches it.
-pub(super) fn is_local(address: &Multiaddr) -> bool {
-    ip(address).is_some_and(|ip| Reach::of(ip) == Reach::Machine)
+pub(super) fn is_loopback(address: &Multiaddr) -> bool {
+    ip_of(address).is_some_and(|ip| Scope::of_ip(ip) == Scope::Loopback)
 }
 
 /// The IP address of a multiaddr, if it is routed on the internet.
 pub(super) fn public_ip(address: &Multiaddr) -> Option<IpAddr> {
-    ip(address)
-        .filter(|ip| Reach::of(*ip) == Reach::World)
+    ip_of(address)
+        .filter(|ip| Scope::of_ip(*ip) == Scope::Public)
         .map(|ip| ip.to_canonical())
 }
 
@@ -110,34 +110,34 @@ fn is_in_network(own: &IfAddr, other: IpAddr) -> bool {
 
 /// Whether nobody on another machine can dial any of these addresses.
 #[must_use]
-pub fn only_here(addresses: &[String]) -> bool {
+pub fn is_unreachable_from_outside(addresses: &[String]) -> bool {
     // A link-local address is useless without the name of an interface.
-    !reaches(addresses).any(|scope| matches!(scope, Reach::Network | Reach::World))
+    !scopes(addresses).any(|scope| matches!(scope, Scope::Private | Scope::Public))
 }
 
 /// Whether any of these addresses is routed on the internet. A firewall may still block it.
 #[must_use]
 pub fn any_public(addresses: &[String]) -> bool {
-    reaches(addresses).any(|scope| scope == Reach::World)
+    scopes(addresses).any(|scope| scope == Scope::Public)
 }
 
-fn reaches(addresses: &[String]) -> impl Iterator<Item = Reach> {
+fn scopes(addresses: &[String]) -> impl Iterator<Item = Scope> {
     addresses.iter().filter_map(|address| {
         let address: Multiaddr = address.parse().ok()?;
         match address.iter().next()? {
-            Protocol::Dns(name) => Some(Reach::of_name(&name)),
-            _ => ip(&address).map(Reach::of),
+            Protocol::Dns(name) => Some(Scope::of_name(&name)),
+            _ => ip_of(&address).map(Scope::of_ip),
         }
     })
 }
 
 /// Expands a wildcard address into each of our addresses of its family that others can dial.
 pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
-    let Some(unspecified) = ip(wildcard) else {
+    let Some(unspecified) = ip_of(wildcard) else {
         return Vec::new();
     };
 
-    running()
+    dialable_own_addresses()
         .into_iter()
         .filter(|own| own.is_ipv4() == unspecified.is_ipv4())
         .filter_map(|own| wildcard.replace(0, |_| Some(own.into())))
@@ -146,9 +146,9 @@ pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
 }
 
 /// Our addresses that others can dial, on interfaces that are up and have a carrier.
-pub(super) fn running() -> Vec<IpAddr> {
-    let own = on_interfaces(Interface::is_oper_up).into_iter();
-    own.filter(|address| matches!(Reach::of(*address), Reach::Network | Reach::World))
+pub(super) fn dialable_own_addresses() -> Vec<IpAddr> {
+    let own = interface_addresses(Interface::is_oper_up).into_iter();
+    own.filter(|address| matches!(Scope::of_ip(*address), Scope::Private | Scope::Public))
         .sorted()
         .dedup()
         .collect()
@@ -157,15 +157,15 @@ pub(super) fn running() -> Vec<IpAddr> {
 /// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only
 /// if `allows_loopback`, so that a peer can't send us to local services.
 pub(super) fn may_be_dialled(address: IpAddr, port: u16, allows_loopback: bool) -> bool {
-    match Reach::of(address) {
-        Reach::Nobody => false,
-        Reach::Machine => allows_loopback && port != 0,
-        Reach::Line | Reach::Network | Reach::World => port != 0,
+    match Scope::of_ip(address) {
+        Scope::Unroutable => false,
+        Scope::Loopback => allows_loopback && port != 0,
+        Scope::LinkLocal | Scope::Private | Scope::Public => port != 0,
     }
 }
 
 /// The source addresses of the default routes.
-pub(super) fn ways_out() -> Vec<IpAddr> {
+pub(super) fn default_route_sources() -> Vec<IpAddr> {
     // These are documentation addresses, for which no machine has a route of their own.
     let far = [
         IpAddr::from([198, 51, 100, 1]),
@@ -191,30 +191,33 @@ pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
 #[derive(Default, PartialEq)]
 pub(super) struct Routes {
     /// The source addresses of the default routes.
-    out: Vec<IpAddr>,
+    default_sources: Vec<IpAddr>,
     /// The addresses of point-to-point interfaces.
     tunnels: Vec<IpAddr>,
 }
 
 impl Routes {
     /// Asks the system for the current state.
-    pub(super) fn now() -> Self {
+    pub(super) fn query() -> Self {
         Self {
-            out: ways_out(),
-            tunnels: on_interfaces(Interface::is_p2p),
+            default_sources: default_route_sources(),
+            tunnels: interface_addresses(Interface::is_p2p),
         }
     }
 
     /// Whether there is no default route.
-    pub(super) fn lead_nowhere(&self) -> bool {
-        self.out.is_empty()
+    pub(super) fn lack_default_route(&self) -> bool {
+        self.default_sources.is_empty()
     }
 
     /// Sorts our addresses, the most widely reachable first.
-    pub(super) fn best_first(&self, addresses: impl IntoIterator<Item = Multiaddr>) -> Vec<String> {
+    pub(super) fn sort_by_reachability(
+        &self,
+        addresses: impl IntoIterator<Item = Multiaddr>,
+    ) -> Vec<String> {
         let ranked = addresses
             .into_iter()
-            .map(|address| (self.rank(ip(&address)), address.to_string()));
+            .map(|address| (self.rank(ip_of(&address)), address.to_string()));
         ranked.sorted().map(|(_, address)| address).collect()
     }
 
@@ -230,22 +233,26 @@ impl Routes {
             IpAddr::V4(address) => address.octets()[3] == 1,
             IpAddr::V6(address) => address.segments()[7] == 1,
         };
-        match Reach::of(address) {
-            Reach::Network | Reach::World if self.out.contains(&address) && !is_tunnel => 0,
-            Reach::World => 1,
-            Reach::Network if is_tunnel => 4,
-            Reach::Network if is_gateway => 3,
-            Reach::Network => 2,
-            Reach::Line => 5,
-            Reach::Machine => 6,
-            Reach::Nobody => 7,
+        match Scope::of_ip(address) {
+            Scope::Private | Scope::Public
+                if self.default_sources.contains(&address) && !is_tunnel =>
+            {
+                0
+            }
+            Scope::Public => 1,
+            Scope::Private if is_tunnel => 4,
+            Scope::Private if is_gateway => 3,
+            Scope::Private => 2,
+            Scope::LinkLocal => 5,
+            Scope::Loopback => 6,
+            Scope::Unroutable => 7,
         }
     }
 }
 
 /// Our addresses on the interfaces that match a predicate, without those that are link-local in
 /// IPv6.
-fn on_interfaces(predicate: fn(&Interface) -> bool) -> Vec<IpAddr> {
+fn interface_addresses(predicate: fn(&Interface) -> bool) -> Vec<IpAddr> {
     if_addrs::get_if_addrs()
         .unwrap_or_default()
         .into_iter()
@@ -325,16 +332,20 @@ mod tests {
 
         for (machine, out, tunnels, want) in cases {
             let routes = Routes {
-                out: ips(out),
+                default_sources: ips(out),
                 tunnels: ips(tunnels),
             };
             let own = |ip: &IpAddr| Multiaddr::from(*ip).with(Protocol::Tcp(4001));
             let mut listening: Vec<Multiaddr> = ips(want).iter().map(own).collect();
             let want: Vec<String> = listening.iter().map(ToString::to_string).collect();
             listening.sort();
-            assert_eq!(routes.best_first(listening.clone()), want, "{machine}");
+            assert_eq!(
+                routes.sort_by_reachability(listening.clone()),
+                want,
+                "{machine}"
+            );
             listening.reverse();
-            assert_eq!(routes.best_first(listening), want, "{machine}");
+            assert_eq!(routes.sort_by_reachability(listening), want, "{machine}");
         }
     }
 
@@ -363,7 +374,7 @@ mod tests {
 
     #[test]
     fn the_way_out_is_one_of_our_own_addresses() {
-        for address in Routes::now().out {
+        for address in Routes::query().default_sources {
             UdpSocket::bind((address, 0)).expect("it is this machine's");
         }
     }
@@ -398,7 +409,7 @@ mod tests {
             assert_eq!(may(0), [false, false], "{address}");
         }
 
-        let local = |address: &str| is_local(&address.parse().unwrap());
+        let local = |address: &str| is_loopback(&address.parse().unwrap());
         assert!(local("/ip4/127.0.0.1/tcp/0") && local("/ip6/::1/udp/1/quic-v1"));
         assert!(!local("/ip4/192.168.1.20/tcp/1") && !local("/ip4/0.0.0.0/tcp/0"));
     }

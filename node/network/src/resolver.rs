@@ -19,24 +19,25 @@ use crate::limits;
 
 /// The lookups under way.
 #[derive(Default)]
-pub(super) struct Names {
+pub(super) struct Resolver {
     lookups: FuturesUnordered<BoxFuture<'static, (u64, String, Vec<IpAddr>)>>,
-    asked: HashSet<String>,
+    pending_names: HashSet<String>,
     /// How often our network has changed. Each lookup carries the count at its start.
-    changes: u64,
+    generation: u64,
 }
 
-impl Names {
+impl Resolver {
     /// Begins a lookup, unless one is under way for this name or the limit is reached.
-    pub(super) fn ask(&mut self, name: String) {
-        if self.lookups.len() >= limits::LOOKUPS_AT_ONCE || !self.asked.insert(name.clone()) {
+    pub(super) fn look_up(&mut self, name: String) {
+        if self.lookups.len() >= limits::LOOKUPS_AT_ONCE || !self.pending_names.insert(name.clone())
+        {
             return;
         }
 
-        let generation = self.changes;
+        let generation = self.generation;
         self.lookups.push(Box::pin(async move {
             let addresses = match tokio::net::lookup_host((name.as_str(), 0)).await {
-                Ok(found) => shuffled(found.map(|address| address.ip())),
+                Ok(found) => shuffle_and_limit(found.map(|address| address.ip())),
                 Err(_) => Vec::new(),
             };
             (generation, name, addresses)
@@ -44,17 +45,17 @@ impl Names {
     }
 
     /// Ignores the results of the lookups under way, which began on the previous network.
-    pub(super) fn start_over(&mut self) {
-        self.changes += 1;
-        self.asked.clear();
+    pub(super) fn invalidate(&mut self) {
+        self.generation += 1;
+        self.pending_names.clear();
     }
 
     /// Waits for the next lookup to end. A failed one has no addresses. This future is safe to
     /// cancel.
     pub(super) async fn next(&mut self) -> (String, Vec<IpAddr>) {
         while let Some((generation, name, found)) = self.lookups.next().await {
-            if generation == self.changes {
-                self.asked.remove(&name);
+            if generation == self.generation {
+                self.pending_names.remove(&name);
                 return (name, found);
             }
         }
@@ -66,7 +67,7 @@ impl Names {
 ///
 /// Within a family the order is random. A name may stand for several nodes, and a resolver would
 /// always put the same one first, also if that one is busy or does not know us.
-fn shuffled(found: impl Iterator<Item = IpAddr>) -> Vec<IpAddr> {
+fn shuffle_and_limit(found: impl Iterator<Item = IpAddr>) -> Vec<IpAddr> {
     let mut addresses: Vec<IpAddr> = found.collect();
     let order = RandomState::new();
     let first_is_ipv4 = addresses.first().map(IpAddr::is_ipv4);
@@ -93,26 +94,26 @@ mod tests {
 
     #[test]
     fn a_name_is_looked_up_once_at_a_time_and_only_so_many_at_once() {
-        let mut names = Names::default();
+        let mut names = Resolver::default();
         for _ in 0..2 {
-            names.ask("shop.example".to_owned());
+            names.look_up("shop.example".to_owned());
         }
         assert_eq!(names.lookups.len(), 1);
         for number in 0..limits::LOOKUPS_AT_ONCE {
-            names.ask(format!("{number}.example"));
+            names.look_up(format!("{number}.example"));
         }
         assert_eq!(names.lookups.len(), limits::LOOKUPS_AT_ONCE);
     }
 
     #[tokio::test]
     async fn a_lookup_from_before_a_change_is_neither_waited_for_nor_believed() {
-        let mut names = Names::default();
-        names.asked.insert("192.0.2.1".to_owned());
+        let mut names = Resolver::default();
+        names.pending_names.insert("192.0.2.1".to_owned());
         names
             .lookups
             .push(Box::pin(async { (0, "192.0.2.1".to_owned(), Vec::new()) }));
-        names.start_over();
-        names.ask("192.0.2.1".to_owned());
+        names.invalidate();
+        names.look_up("192.0.2.1".to_owned());
         assert_eq!(names.lookups.len(), 2);
         assert_eq!(names.next().await.1, [IpAddr::from([192, 0, 2, 1])]);
     }
@@ -125,7 +126,7 @@ mod tests {
                 .map(|host| IpAddr::from([192, 0, 2, host]))
                 .chain("2001:db8::1".parse())
         };
-        let lookups = Vec::from_iter((0..1_000).map(|_| shuffled(found())));
+        let lookups = Vec::from_iter((0..1_000).map(|_| shuffle_and_limit(found())));
         assert!(
             lookups
                 .iter()

@@ -9,7 +9,7 @@ use std::{
 };
 
 use allod_crypto::pairing::{DialAddress, Host, Transport};
-use allod_protocol::model::address::{dial_address, is_public, multiaddr};
+use allod_protocol::model::address::{is_public, parse_multiaddr, to_multiaddr};
 use igd_next::{
     AddPortError, GetExternalIpError, PortMappingProtocol, RemovePortError, RequestError,
     SearchOptions,
@@ -22,9 +22,9 @@ use igd_next::{
 use crate::reach::source_for;
 
 /// A router may wait three seconds before it answers a search.
-const SEARCH_WITHIN: Duration = Duration::from_secs(5);
+const SEARCH_TIMEOUT: Duration = Duration::from_secs(5);
 /// The time for all requests that follow a search.
-const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
+const REQUESTS_TIMEOUT: Duration = Duration::from_secs(5);
 /// The router closes the port this long after the last renewal, so a node that was killed leaves
 /// nothing open.
 const LEASE_S: u32 = 3_600;
@@ -52,8 +52,8 @@ pub enum RouterError {
 /// # Errors
 /// If no port is forwarded.
 pub async fn forward(listening: &[String]) -> Result<Vec<String>, RouterError> {
-    let router = find().await?;
-    tokio::time::timeout(ANSWERS_WITHIN, forward_ports(&router, listening))
+    let router = find_router().await?;
+    tokio::time::timeout(REQUESTS_TIMEOUT, forward_ports(&router, listening))
         .await
         .unwrap_or(Err(RouterError::Silent))
 }
@@ -67,9 +67,9 @@ async fn forward_ports(
 
     let mut forwarded = Vec::new();
     let mut failure = RouterError::NotListening;
-    for own in at_host(listening, inner) {
-        match add(router, &own, inner).await {
-            Ok(()) => forwarded.push(multiaddr(&DialAddress {
+    for own in addresses_at(listening, inner) {
+        match add_mapping(router, &own, inner).await {
+            Ok(()) => forwarded.push(to_multiaddr(&DialAddress {
                 host: outer.clone(),
                 ..own
             })),
@@ -88,34 +88,37 @@ async fn forward_ports(
 /// Has the router close the ports of addresses that [`forward`] returned, and returns whether it
 /// confirmed that.
 pub async fn close(forwarded: &[String]) -> bool {
-    let Ok(router) = find().await else {
+    let Ok(router) = find_router().await else {
         return false;
     };
 
     let removals = async {
         let mut is_closed = true;
-        for outer in forwarded.iter().filter_map(|address| dial_address(address)) {
+        for outer in forwarded
+            .iter()
+            .filter_map(|address| parse_multiaddr(address))
+        {
             let removed = router.remove_port(protocol_of(&outer), outer.port).await;
             is_closed &= matches!(removed, Ok(()) | Err(RemovePortError::NoSuchPortMapping));
         }
         is_closed
     };
 
-    tokio::time::timeout(ANSWERS_WITHIN, removals)
+    tokio::time::timeout(REQUESTS_TIMEOUT, removals)
         .await
         .unwrap_or(false)
 }
 
-async fn find() -> Result<Gateway<Tokio>, RouterError> {
+async fn find_router() -> Result<Gateway<Tokio>, RouterError> {
     let mut options = SearchOptions::default();
-    options.timeout.replace(SEARCH_WITHIN);
+    options.timeout.replace(SEARCH_TIMEOUT);
     search_gateway(options)
         .await
         .map_err(|_| RouterError::Silent)
 }
 
 /// Maps a port to the same port at `inner`, without an expiry if the router supports none.
-async fn add(
+async fn add_mapping(
     router: &Gateway<Tokio>,
     own: &DialAddress,
     inner: IpAddr,
@@ -141,8 +144,10 @@ fn outer_host(answer: Result<IpAddr, GetExternalIpError>) -> Result<Host, Router
 }
 
 /// Those of the listen addresses that are at this IPv4 address.
-fn at_host(listening: &[String], host: IpAddr) -> Vec<DialAddress> {
-    let all = listening.iter().filter_map(|address| dial_address(address));
+fn addresses_at(listening: &[String], host: IpAddr) -> Vec<DialAddress> {
+    let all = listening
+        .iter()
+        .filter_map(|address| parse_multiaddr(address));
     all.filter(|address| matches!(address.host, Host::Ip4(own) if IpAddr::V4(own) == host))
         .collect()
 }
@@ -182,7 +187,10 @@ mod tests {
             "/ip4/10.8.0.2/tcp/3",
             "/ip6/::1/tcp/4",
         ];
-        let facing = at_host(&listening.map(str::to_owned), [192, 168, 1, 20].into());
-        assert_eq!(Vec::from_iter(facing.iter().map(multiaddr)), [listening[1]]);
+        let facing = addresses_at(&listening.map(str::to_owned), [192, 168, 1, 20].into());
+        assert_eq!(
+            Vec::from_iter(facing.iter().map(to_multiaddr)),
+            [listening[1]]
+        );
     }
 }

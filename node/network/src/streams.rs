@@ -13,7 +13,7 @@ use std::{
 };
 
 use allod_platform::{
-    bucket::{Bucket, Pace},
+    bucket::{Bucket, Rate},
     locked,
 };
 use libp2p::{
@@ -23,80 +23,80 @@ use libp2p::{
 use tokio::time::{Sleep, sleep};
 
 use crate::{
-    addresses::{Addresses, Subnet},
+    addresses::{AddressLimiter, Subnet},
     limits,
 };
 
 /// The rate limits that the transports, the connections and admission share.
 #[derive(Clone)]
 pub(super) struct RateLimits {
-    streams: Pace,
-    shared: Arc<Mutex<Shared>>,
+    streams: Rate,
+    shared: Arc<Mutex<RateState>>,
 }
 
-pub(super) struct Shared {
-    pub(super) addresses: Addresses,
+pub(super) struct RateState {
+    pub(super) addresses: AddressLimiter,
     /// The peers that are exempt from the stream limit.
     pub(super) proven: HashSet<PeerId>,
 }
 
 impl RateLimits {
-    pub(super) fn new(streams: Pace, addresses: Addresses) -> Self {
+    pub(super) fn new(streams: Rate, addresses: AddressLimiter) -> Self {
         Self {
             streams,
-            shared: Arc::new(Mutex::new(Shared {
+            shared: Arc::new(Mutex::new(RateState {
                 addresses,
                 proven: HashSet::new(),
             })),
         }
     }
 
-    pub(super) fn lock(&self) -> MutexGuard<'_, Shared> {
+    pub(super) fn lock(&self) -> MutexGuard<'_, RateState> {
         locked(&self.shared)
     }
 
     /// Wraps a connection's muxer, so that its incoming streams are counted.
-    pub(super) fn counted<M>(
+    pub(super) fn limit_streams<M>(
         &self,
         inner: M,
         peer: PeerId,
         endpoint: &ConnectedPoint,
-    ) -> Counted<M> {
+    ) -> LimitedMuxer<M> {
         let streams = Bucket::full(self.streams, Instant::now());
-        let subnet = Subnet::of(endpoint.get_remote_address());
-        Counted {
+        let subnet = Subnet::from_multiaddr(endpoint.get_remote_address());
+        LimitedMuxer {
             inner,
             peer,
             subnet,
             streams,
             rates: self.clone(),
-            closing: None,
+            close_deadline: None,
         }
     }
 
     /// Penalises the address of a peer that is over the stream rate, unless the peer is proven.
     /// Returns whether it must be disconnected.
-    fn is_too_many(&self, peer: &PeerId, subnet: Option<Subnet>, now: Instant) -> bool {
+    fn penalize_if_stranger(&self, peer: &PeerId, subnet: Option<Subnet>, now: Instant) -> bool {
         let mut shared = self.lock();
         let is_stranger = !shared.proven.contains(peer);
         if let Some(subnet) = subnet
             && is_stranger
         {
-            shared.addresses.fine(subnet, now);
+            shared.addresses.penalize(subnet, now);
         }
         is_stranger
     }
 }
 
 /// A muxer that limits the rate of a stranger's incoming streams.
-pub(super) struct Counted<M> {
+pub(super) struct LimitedMuxer<M> {
     inner: M,
     peer: PeerId,
     subnet: Option<Subnet>,
     streams: Bucket,
     rates: RateLimits,
     /// The deadline for closing.
-    closing: Option<Pin<Box<Sleep>>>,
+    close_deadline: Option<Pin<Box<Sleep>>>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -104,10 +104,10 @@ pub(super) enum MuxerError<E> {
     #[error("a stranger opened too many streams")]
     TooManyStreams,
     #[error("{0}")]
-    Itself(E),
+    Inner(E),
 }
 
-impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
+impl<M: StreamMuxer + Unpin> StreamMuxer for LimitedMuxer<M> {
     type Substream = M::Substream;
     type Error = MuxerError<M::Error>;
 
@@ -117,10 +117,14 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
     ) -> Poll<Result<Self::Substream, Self::Error>> {
         let this = self.get_mut();
         let stream =
-            ready!(Pin::new(&mut this.inner).poll_inbound(cx)).map_err(MuxerError::Itself)?;
+            ready!(Pin::new(&mut this.inner).poll_inbound(cx)).map_err(MuxerError::Inner)?;
 
         let now = Instant::now();
-        if !this.streams.take(now) && this.rates.is_too_many(&this.peer, this.subnet, now) {
+        if !this.streams.try_take(now)
+            && this
+                .rates
+                .penalize_if_stranger(&this.peer, this.subnet, now)
+        {
             return Poll::Ready(Err(MuxerError::TooManyStreams));
         }
         Poll::Ready(Ok(stream))
@@ -132,18 +136,18 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
     ) -> Poll<Result<Self::Substream, Self::Error>> {
         Pin::new(&mut self.get_mut().inner)
             .poll_outbound(cx)
-            .map_err(MuxerError::Itself)
+            .map_err(MuxerError::Inner)
     }
 
     fn poll_close(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<(), Self::Error>> {
         let this = self.get_mut();
         if let Poll::Ready(closed) = Pin::new(&mut this.inner).poll_close(cx) {
-            return Poll::Ready(closed.map_err(MuxerError::Itself));
+            return Poll::Ready(closed.map_err(MuxerError::Inner));
         }
         // Closing needs a deadline, since libp2p keeps choosing this connection for requests, which
         // would then hang.
         let closing = this
-            .closing
+            .close_deadline
             .get_or_insert_with(|| Box::pin(sleep(limits::CLOSE_GRACE)));
         closing.as_mut().poll(cx).map(Ok)
     }
@@ -154,7 +158,7 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
     ) -> Poll<Result<StreamMuxerEvent, Self::Error>> {
         Pin::new(&mut self.get_mut().inner)
             .poll(cx)
-            .map_err(MuxerError::Itself)
+            .map_err(MuxerError::Inner)
     }
 }
 
@@ -168,7 +172,7 @@ mod tests {
     };
 
     use super::*;
-    use crate::admission::Seats;
+    use crate::admission::ConnectionLimits;
 
     struct Stuck;
 
@@ -208,9 +212,9 @@ mod tests {
             local_addr: Multiaddr::empty(),
             send_back_addr: Multiaddr::empty(),
         };
-        let stuck = Seats::default()
-            .rates(Instant::now())
-            .counted(Stuck, PeerId::random(), &point);
+        let stuck = ConnectionLimits::default()
+            .rate_limits(Instant::now())
+            .limit_streams(Stuck, PeerId::random(), &point);
         let closed = tokio::time::timeout(Duration::from_secs(30), stuck.close()).await;
         assert!(
             closed.is_ok(),

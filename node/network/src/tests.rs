@@ -2,11 +2,11 @@
 
 use std::{collections::VecDeque, time::Duration};
 
-use allod_platform::bucket::Pace;
+use allod_platform::bucket::Rate;
 use tokio::sync::{mpsc, oneshot};
 
 use super::*;
-use crate::admission::Seats;
+use crate::admission::ConnectionLimits;
 
 mod exchanges;
 mod hints;
@@ -88,26 +88,26 @@ impl PartialEq for Received {
 
 /// Lifts the rate limits and the limit for each address, since all peers of a test share one
 /// address.
-fn from_everywhere() -> Seats {
-    let endless = Pace {
+fn from_everywhere() -> ConnectionLimits {
+    let endless = Rate {
         burst: u32::MAX,
         per_second: 0,
     };
-    Seats {
+    ConnectionLimits {
         per_address: usize::MAX,
         address: endless,
         newcomers: endless,
         streams: endless,
-        ..Seats::default()
+        ..ConnectionLimits::default()
     }
 }
 
 impl Node {
     async fn start(config: NetworkConfig) -> Self {
-        Self::seated(config, Seats::default()).await
+        Self::seated(config, ConnectionLimits::default()).await
     }
 
-    async fn seated(config: NetworkConfig, seats: Seats) -> Self {
+    async fn seated(config: NetworkConfig, seats: ConnectionLimits) -> Self {
         let (sender, events) = mpsc::channel(256);
         let listens = config.listen.len();
         let commands = driver::start(config, seats, sender).expect("starts");
@@ -156,7 +156,7 @@ impl Node {
         let listen = vec![address.to_owned()];
         Self::start(NetworkConfig {
             listen,
-            carry_for_others: true,
+            forwards_hints: true,
             ..NetworkConfig::default()
         })
         .await

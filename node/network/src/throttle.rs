@@ -17,7 +17,7 @@ use libp2p::{
 use crate::{addresses::Subnet, streams::RateLimits};
 
 /// How many connections are refused in a row before the task yields.
-const REFUSED_IN_A_ROW: usize = 16;
+const REFUSALS_PER_POLL: usize = 16;
 
 /// Wraps a transport, and drops the incoming connections that are over the rate limit.
 pub(super) struct Throttle<T> {
@@ -31,7 +31,7 @@ impl<T> Throttle<T> {
     }
 
     fn admits(&self, from: &Multiaddr) -> bool {
-        Subnet::of(from)
+        Subnet::from_multiaddr(from)
             .is_none_or(|subnet| self.rates.lock().addresses.admit(subnet, Instant::now()))
     }
 }
@@ -67,7 +67,7 @@ impl<T: Transport + Unpin> Transport for Throttle<T> {
         cx: &mut Context<'_>,
     ) -> Poll<TransportEvent<Self::ListenerUpgrade, Self::Error>> {
         let this = self.get_mut();
-        for _ in 0..REFUSED_IN_A_ROW {
+        for _ in 0..REFUSALS_PER_POLL {
             match Pin::new(&mut this.inner).poll(cx) {
                 Poll::Ready(TransportEvent::Incoming { send_back_addr, .. })
                     if !this.admits(&send_back_addr) => {}
@@ -92,10 +92,10 @@ mod tests {
         task::{Wake, Waker},
     };
 
-    use allod_platform::bucket::Pace;
+    use allod_platform::bucket::Rate;
 
     use super::*;
-    use crate::admission::Seats;
+    use crate::admission::ConnectionLimits;
 
     /// A fake transport with incoming connections from these addresses.
     struct Crowd(VecDeque<Multiaddr>);
@@ -156,20 +156,20 @@ mod tests {
 
     #[test]
     fn who_comes_after_a_crowd_that_was_refused_waits_for_nothing_else() {
-        let nobody = Pace {
+        let nobody = Rate {
             burst: 0,
             per_second: 0,
         };
-        let rates = Seats {
+        let rates = ConnectionLimits {
             address: nobody,
-            ..Seats::default()
+            ..ConnectionLimits::default()
         }
-        .rates(Instant::now());
+        .rate_limits(Instant::now());
         let refused: Multiaddr = "/ip4/192.0.2.1/tcp/1".parse().unwrap();
 
         // A caller without an IP address is not rate-limited.
         let good: Multiaddr = "/memory/1".parse().unwrap();
-        let mut crowd: VecDeque<_> = vec![refused; REFUSED_IN_A_ROW].into();
+        let mut crowd: VecDeque<_> = vec![refused; REFUSALS_PER_POLL].into();
         crowd.push_back(good.clone());
         let mut throttle = Throttle::new(Crowd(crowd), rates);
         let woken = Arc::<Woken>::default();

@@ -5,9 +5,9 @@ use allod_api::{
     AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, ShowAsk, ShowGrant, Text,
 };
 use allod_messages::delivery::Progress;
-use allod_messages::things::{
-    Thing, filled_in_at, gather, is_column, is_only_for, parts, purpose, selector_label,
-    selectors_of, text_field,
+use allod_messages::fields::{
+    FieldGroup, filled_in_at, group_fields, is_column, is_only_for, purpose, selector_label,
+    selectors_of, split_path, text_field,
 };
 use allod_protocol::{
     model::limits::PREVIEW_MAX_VALUES,
@@ -22,7 +22,7 @@ use crate::{
         Select, Tab, TextArea, back_to_company, bdi, company_path, marked, mention_own, mentioned,
         news, own_details,
         parts::*,
-        tally, time,
+        tally, timestamp_of,
         writing::{dates_read, write},
     },
     terms,
@@ -46,7 +46,7 @@ pub fn routes() -> Routes {
 /// Returns the things asked for, with their values and whether they are required. Required and
 /// optional fields are never grouped into one thing.
 #[must_use]
-pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
+pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(FieldGroup, bool)> {
     let value = |selector: &str| {
         let mut found = values
             .iter()
@@ -69,7 +69,7 @@ pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
         let asked = ask.selectors.iter().filter(|each| each.required == needed);
         let values =
             Vec::from_iter(asked.map(|each| (each.selector.as_str(), value(&each.selector))));
-        let gathered = gather(
+        let gathered = group_fields(
             &locale(),
             values
                 .iter()
@@ -123,7 +123,7 @@ async fn question(context: PageContext, id: String, sent: Option<&FormData>) -> 
     }
 
     let things = things(ask, &detail.values);
-    let is_answer = |selector: &str| parts(selector).0 == "answer";
+    let is_answer = |selector: &str| split_path(selector).0 == "answer";
     let mut uncomputed = selectors_of(
         things
             .iter()
@@ -201,7 +201,7 @@ fn item(
     detail: &AskDetailJson,
     mine: &[FieldJson],
     place: usize,
-    (thing, needed): (&Thing, bool),
+    (thing, needed): (&FieldGroup, bool),
     sent: Option<&FormData>,
 ) -> Markup {
     let ask = &detail.ask;
@@ -219,7 +219,7 @@ fn item(
 
     let unticked = html! {
         (say_about(if needed { "page-ask-stays-needed" } else { "page-ask-stays" }, peer))
-        @if thing.is_delicate() { " " (say("page-ask-delicate")) }
+        @if thing.is_sensitive() { " " (say("page-ask-delicate")) }
         @let benefit = ask.benefit.as_text();
         @if !needed && !benefit.is_empty() { " " (msg!("page-ask-benefit", peer, benefit)) }
     };
@@ -228,7 +228,7 @@ fn item(
     let is_guessed = missing
         .iter()
         .any(|field| !similar(detail, mine, field).is_empty());
-    let starts_ticked = needed && has_value && !is_guessed && !thing.is_delicate();
+    let starts_ticked = needed && has_value && !is_guessed && !thing.is_sensitive();
     let value = if thing.value.is_empty() && has_value {
         Markup::default()
     } else {
@@ -256,15 +256,15 @@ fn is_missing(detail: &AskDetailJson, selector: &str) -> bool {
         .values
         .iter()
         .any(|value| value.selector.as_text() == selector || value.path == selector);
-    parts(selector).0 != "answer" && !is_column(selector) && !has_value
+    split_path(selector).0 != "answer" && !is_column(selector) && !has_value
 }
 
 /// A value that may be meant by a missing field, since it is stored under a similar name.
 fn similar<'v>(detail: &'v AskDetailJson, mine: &'v [FieldJson], field: &str) -> &'v str {
-    let (kind, _, name) = parts(field);
+    let (kind, _, name) = split_path(field);
     let own_address = mine
         .iter()
-        .find(|own| kind == "address" && parts(&own.path).2 == name);
+        .find(|own| kind == "address" && split_path(&own.path).2 == name);
     let alike = detail.alike.iter().find(|like| like.selector == field);
     alike
         .map(|like| &like.value)
@@ -274,7 +274,7 @@ fn similar<'v>(detail: &'v AskDetailJson, mine: &'v [FieldJson], field: &str) ->
 
 fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
     let peer = &ask.peer;
-    let asked = time(&ask.until);
+    let asked = timestamp_of(&ask.until);
     let shorter = locale().day_ahead(SHORTER_DAYS).to_string();
     let shorter_at = locale().end_of_day(&shorter);
     let shorter_at = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked));
@@ -392,12 +392,12 @@ async fn lent(context: PageContext, id: &str) -> PageResult {
     for grant in ask.answers_grant.iter().chain(&ask.grant) {
         grants.push(context.call(ShowGrant::new(grant).brief(true)).await?.grant);
     }
-    let until = grants.last().and_then(|grant| time(&grant.until));
+    let until = grants.last().and_then(|grant| timestamp_of(&grant.until));
     let selectors = Vec::from_iter(grants.iter().flat_map(|grant| grant.selectors.clone()));
 
     // A person's next screen shows the status as it is then.
     let undelivered = if context.is_company() {
-        Progress::of_loans(&grants)
+        Progress::from_grants(&grants)
     } else {
         None
     };
@@ -405,7 +405,7 @@ async fn lent(context: PageContext, id: &str) -> PageResult {
     let things = marked(mention_own(&selectors));
     let said = html! {
         (succeeded(msg!("page-lent-done", peer, things, until = locale().until(until))))
-        @if let Some(progress) = undelivered { " " (progress.of_change(peer)) }
+        @if let Some(progress) = undelivered { " " (progress.change_message(peer)) }
     };
     Ok(context.tell(company_path(peer), said))
 }

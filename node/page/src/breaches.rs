@@ -4,7 +4,7 @@ use allod_api::{
     BreachJson, CloseBreach, GrantJson, ListBreaches, RequestRight, RightWord, Url, UseTotalsJson,
 };
 use allod_client::ClientError;
-use allod_messages::things::purpose;
+use allod_messages::fields::purpose;
 use allod_protocol::step::command::GrantState;
 use maud::{Markup, html};
 
@@ -12,7 +12,8 @@ use crate::{
     domain::identity,
     framework::{
         FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, company_path, go,
-        mention_own, mentioned, news::in_turns, nothing_there, parts::*, take_back_path, time,
+        mention_own, mentioned, news::in_turns, nothing_there, parts::*, take_back_path,
+        timestamp_of,
     },
     rights::new::request_path,
 };
@@ -104,7 +105,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
 
 fn loan_row(loan: &GrantJson) -> Markup {
     let end = if loan.state == GrantState::Active {
-        locale().until(time(&loan.until))
+        locale().until(timestamp_of(&loan.until))
     } else {
         say("rules-loan-over")
     };
@@ -136,7 +137,7 @@ pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Ma
 
     // Months are counted in UTC, and the middle of one has the same name everywhere.
     let middle = format!("{month}-15T12:00:00Z");
-    let month = time(&middle)
+    let month = timestamp_of(&middle)
         .map(|at| locale().month(at))
         .unwrap_or_default();
     let question = msg!(
@@ -165,5 +166,5 @@ async fn ask_why(context: PageContext, name: String, sent: FormData) -> PageResu
     let request =
         RequestRight::new(context.peer(&name).await?.id, RightWord::Access).text(sent.one("text"));
     let answer = context.call(request).await?;
-    Ok(go(Url::new("/requests").part(&answer.request.request)))
+    Ok(go(Url::new("/requests").segment(&answer.request.request)))
 }

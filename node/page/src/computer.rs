@@ -41,8 +41,8 @@ use allod_api::{
     CompanyJson, ListAgents, ListCompanies, ListMailboxes, OptionalWord, PeerJson, ShowBackups,
     ZIP_FORMAT,
 };
-use allod_formats::import::mail::key;
-use allod_messages::things::ME;
+use allod_formats::import::mail::name_key;
+use allod_messages::fields::ME;
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{NodeKind, PeerState},
@@ -58,13 +58,13 @@ use crate::{
         go,
         news::Source,
         parts::*,
-        time,
+        timestamp_of,
     },
     screens::{self, today::way},
     terms,
 };
 
-/// All features. They need a page that [`Page::of`] made.
+/// All features. They need a page that [`Page::select`] made.
 pub struct Computer;
 
 impl Features for Computer {
@@ -243,8 +243,10 @@ impl Features for Computer {
             let assistants = assistants::section(context, &agents).await?;
             let mut others = companies::without_allod(context).await?;
             let known = others.len();
-            let sought = key(&searched.to_lowercase());
-            others.retain(|other| sought.is_empty() || key(&other.who.company).contains(&sought));
+            let sought = name_key(&searched.to_lowercase());
+            others.retain(|other| {
+                sought.is_empty() || name_key(&other.who.company).contains(&sought)
+            });
             let requests = if others.is_empty() {
                 Vec::new()
             } else {
@@ -270,7 +272,7 @@ impl Features for Computer {
     ) -> Added<'c, CompanySections> {
         Box::pin(async move {
             let entry = companies::read(context, &peer.id).await?;
-            let is_company = peer.kind.is(NodeKind::Vendor);
+            let is_company = peer.kind.is(NodeKind::Company);
             let may_offer = is_company && !context.is_company() && peer.state == PeerState::Paired;
             let mut sections = companies::one::connected(context, entry).await?;
             if may_offer {
@@ -288,7 +290,7 @@ impl Features for Computer {
     fn backups<'c>(&self, context: &'c PageContext) -> Added<'c, (Option<Timestamp>, Markup)> {
         Box::pin(async {
             let backups = context.call(ShowBackups::new()).await?;
-            let last = time(&backups.last);
+            let last = timestamp_of(&backups.last);
             Ok((last, daily_backups::setting(context, &backups)))
         })
     }

@@ -7,7 +7,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::{
     delivery,
-    things::{ME, purpose, selector_label},
+    fields::{ME, purpose, selector_label},
 };
 use maud::{Markup, Render, html};
 
@@ -15,7 +15,7 @@ pub use crate::pairing::DEVICES as HERE;
 use crate::{
     framework::{
         Choice, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
-        Tab, bdi, mention, mention_own, nothing_there, parts::*, time,
+        Tab, bdi, mention, mention_own, nothing_there, parts::*, timestamp_of,
     },
     pairing::{Aim, code_fields, show_form},
 };
@@ -65,7 +65,7 @@ fn one(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
     html! {
         section.part {
             h2 { (bdi(peer)) }
-            p { (msg!(device.message(), peer, when = locale().when(&device.last_seen))) }
+            p { (msg!(device.message_id(), peer, when = locale().when(&device.last_seen))) }
             @if !device.newer.is_empty() {
                 div.note {
                     (bold_line(say_about("devices-page-newer", peer)))
@@ -83,7 +83,7 @@ fn one(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
             @if is_blocked && !device.loans.is_empty() { (remark("devices-blocked-loans")) }
             (loans(device))
             @if !is_blocked {
-                (second_action_to(Url::new("/devices/block").with("device", peer), "devices-page-block"))
+                (second_action_to(Url::new("/devices/block").with_param("device", peer), "devices-page-block"))
             }
         }
     }
@@ -92,21 +92,21 @@ fn one(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
 fn loans(device: &DeviceJson) -> Markup {
     let line = |loan: &allod_api::DeviceLoanJson| {
         let things = mention(&loan.selectors);
-        let until = locale().until(time(&loan.until));
+        let until = locale().until(timestamp_of(&loan.until));
         html! {
             @if loan.taken_back {
                 p { (msg!("devices-loan-taken-back", peer = &loan.peer, things = mention_own(&loan.selectors))) }
             } @else {
                 p { (msg!("devices-page-loan", peer = &loan.peer, things, until)) }
             }
-            @if let Some(status) = delivery::on_device(loan) { (aside(status)) }
+            @if let Some(status) = delivery::device_grant_id(loan) { (aside(status)) }
             @if loan.taken_back {
                 // There is nothing left to ask of the device.
             } @else if device.state == LinkState::Linked {
                 @if loan.requested {
                     (aside(say_about("devices-request-waits", &device.device)))
                 } @else {
-                    @let path = Url::new("/devices/take-back").with("loan", &loan.grant);
+                    @let path = Url::new("/devices/take-back").with_param("loan", &loan.grant);
                     p { a href=(path.as_str()) { (with_unseen("devices-page-take-back", bdi(&loan.peer))) } }
                 }
             } @else if loan.requested {
@@ -207,7 +207,7 @@ async fn take_back(context: PageContext, sent: FormData) -> PageResult {
     let asked = context
         .call_or_back(RevokeOnDevice::new(sent.one("loan")), "/companies")
         .await?;
-    Ok(context.tell("/companies", say_about(asked.message(), &asked.device)))
+    Ok(context.tell("/companies", say_about(asked.message_id(), &asked.device)))
 }
 
 async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
@@ -248,7 +248,7 @@ fn difference(detail: &DeviceDetailJson) -> Markup {
 }
 
 fn adoption_path(then: &str) -> Url {
-    Url::new("/set/again").with("then", then)
+    Url::new("/set/again").with_param("then", then)
 }
 
 /// The form holds the values that were shown, so that a device can't change them before the tap.
@@ -303,7 +303,7 @@ fn endings(device: &DeviceJson) -> impl Iterator<Item = Item> {
                 peer = &loan.peer,
                 things = mention(&loan.selectors)
             );
-            let status = delivery::on_device(loan).map(say).unwrap_or_default();
+            let status = delivery::device_grant_id(loan).map(say).unwrap_or_default();
             let line =
                 html! { (say_about("devices-page-lent-from", &device.device)) ". " (status) };
             Item::new(Rank::Overdue, title, HERE, line)

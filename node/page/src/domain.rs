@@ -3,7 +3,7 @@
 use allod_api::{CheckDomain, DomainJson, DomainState, ListLostDomains, LostDomainJson, PeerJson};
 use allod_client::ClientError;
 use allod_formats::time_text;
-use allod_protocol::peer::petname::unadorned;
+use allod_protocol::peer::petname::strip_badges;
 use maud::{Markup, html};
 
 use crate::framework::{
@@ -17,7 +17,7 @@ pub fn routes() -> Routes {
 /// Renders what a peer calls itself, and what was checked. Every screen with a decision about that
 /// peer must show it.
 pub fn identity(peer: &PeerJson) -> Markup {
-    let name = unadorned(&peer.calls_itself);
+    let name = strip_badges(&peer.calls_itself);
     match peer.domain_to_show().and_then(sentence) {
         Some(checked) => html! { (msg!("page-domain-name", name = &name)) " " (checked) },
         None => say(msg!("page-calls-itself", name = &name)),
@@ -29,7 +29,7 @@ fn sentence(domain: &DomainJson) -> Option<Markup> {
         .checked
         .map(|at| locale().date(at.0))
         .unwrap_or_default();
-    let id = domain.message(day == locale().date(time_text::now()))?;
+    let id = domain.message_id(day == locale().date(time_text::now()))?;
     let said = msg!(id, site = html! { b { (domain.site()) } }, day);
     Some(
         html! { span.late[matches!(domain.state.known(), Some(DomainState::Denied | DomainState::Gone))] { (said) } },

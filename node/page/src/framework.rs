@@ -39,9 +39,9 @@ use allod_client::Client;
 pub use allod_core::system::locked;
 use allod_messages::Lang;
 pub use allod_messages::{
-    locale::{Locale, bdi, late, marked, time},
-    record_text::beside,
-    things::texts,
+    fields::as_strs,
+    locale::{Locale, bdi, marked, timestamp_of, warning_span},
+    record_text::record_summary,
 };
 use axum::{
     Router,

@@ -6,7 +6,7 @@ use allod_api::{
     AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url,
 };
 use allod_client::ClientError;
-use allod_messages::things::{self, field_label, kind_label, parts};
+use allod_messages::fields::{self, field_label, kind_label, split_path};
 use maud::{Markup, html};
 
 use crate::{
@@ -29,7 +29,7 @@ pub fn routes() -> Routes {
 
 /// Returns the path of a gift's screen. It uses the giver's id, which survives a rename.
 fn path(gift: &GiftJson) -> Url {
-    Url::new("/gifts").part(&gift.id).part(&gift.kind)
+    Url::new("/gifts").segment(&gift.id).segment(&gift.kind)
 }
 
 fn about_gift(id: &str, gift: &GiftJson) -> Markup {
@@ -45,7 +45,7 @@ fn naming(peer: Markup, id: &str, gift: &GiftJson) -> Markup {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut waiting = reader.items(ListGifts::new()).await?;
     // A check of her age counts towards nothing, and the company's screen tells of it.
-    waiting.retain(|gift| gift.waits() && gift.kind != CHECK_KIND);
+    waiting.retain(|gift| gift.awaits_decision() && gift.kind != CHECK_KIND);
     waiting.sort_by_cached_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
         let title = if gift.kind == INVOICE_KIND {
@@ -84,7 +84,7 @@ async fn question(context: PageContext, named: String) -> PageResult {
         examples.push(example(record, &context.fields_or_none(record).await?));
     }
 
-    let title = match (gift.accepted, gift.waits()) {
+    let title = match (gift.accepted, gift.awaits_decision()) {
         (true, _) => "page-gifts-is-accepted",
         (false, true) => "page-gifts-question",
         (false, false) => "page-gifts-is-refused",
@@ -125,10 +125,10 @@ fn example(record: &str, fields: &[FieldJson]) -> Markup {
     html! {
         li {
             a.yours href=(record_path(record)) {
-                @for (place, field) in things::in_order(fields).iter().take(VALUES_SHOWN).enumerate() {
-                    @let (kind, _, name) = parts(&field.path);
+                @for (place, field) in fields::in_schema_order(fields).iter().take(VALUES_SHOWN).enumerate() {
+                    @let (kind, _, name) = split_path(&field.path);
                     @if place > 0 { " · " }
-                    @let value = &things::shortened(&things::value(&locale(), field));
+                    @let value = &fields::shortened(&fields::format_field(&locale(), field));
                     (msg!("page-gifts-value", label = &field_label(&locale(), kind, name), value))
                 }
             }

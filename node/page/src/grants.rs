@@ -8,16 +8,16 @@ use allod_api::{
 };
 use allod_messages::{
     delivery::Progress,
-    things::{gather, selectors_of, text_field},
+    fields::{group_fields, selectors_of, text_field},
 };
-use allod_protocol::step::command::{Delivery, Mode, Purge};
+use allod_protocol::step::command::{Delivery, Mode, PurgeState};
 use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::framework::{
-    FormData, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company,
-    company_path, concerns::unconfirmed, covers, go, late, mention, mention_own, parts::*,
-    take_back_path, texts, time,
+    FormData, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, as_strs,
+    back_to_company, company_path, concerns::unconfirmed, covers, go, mention, mention_own,
+    parts::*, take_back_path, timestamp_of, warning_span,
 };
 
 pub fn routes() -> Routes {
@@ -64,8 +64,8 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
         .iter()
         .map(|(selector, value)| (selector.as_str(), value.as_ref()));
     let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
-    let taken = gather(&locale(), taken);
-    let kept = gather(&locale(), kept);
+    let taken = group_fields(&locale(), taken);
+    let kept = group_fields(&locale(), kept);
     let has_unlisted =
         what.is_empty() && !context.is_company() && context.peer(peer).await?.may_hold_unlisted;
     if taken.is_empty() && !has_unlisted {
@@ -90,7 +90,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
             .grants
             .iter()
             .filter(|grant| grant.is_gift() == is_gift);
-        grants.any(|grant| texts(&grant.selectors).into_iter().any(is_taken))
+        grants.any(|grant| as_strs(&grant.selectors).into_iter().any(is_taken))
     };
     context.question(Tab::Companies, "page-take-back").show(html! {
         (back_to_company(peer))
@@ -125,17 +125,17 @@ async fn take_back(context: PageContext, sent: FormData) -> PageResult {
         .await?;
     let until = answer.lease_until.map(|until| until.to_string());
     let mut url = Url::new("/taken-back")
-        .with("from", peer)
-        .with_some("until", until.as_deref());
+        .with_param("from", peer)
+        .with_optional_param("until", until.as_deref());
 
     for revoked in &answer.revoked {
         url = url
-            .with("grant", &revoked.grant)
-            .with("at", &revoked.at.to_string());
+            .with_param("grant", &revoked.grant)
+            .with_param("at", &revoked.at.to_string());
         url = revoked
             .selectors
             .iter()
-            .fold(url, |url, selector| url.with("what", selector));
+            .fold(url, |url, selector| url.with_param("what", selector));
     }
     Ok(go(url))
 }
@@ -153,14 +153,17 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     let view = context.peer(peer).await?;
     let totals = context.call(ShowUseTotals::new(peer)).await?;
     let context = context.about(peer).await;
-    let progress = Progress::of_ends(&grants, &view);
+    let progress = Progress::from_revocations(&grants, &view);
     let heard = progress.delivery >= Delivery::Delivered;
-    let dropped =
-        heard && !grants.is_empty() && grants.iter().all(|grant| grant.purge != Purge::Awaited);
-    let at = time(asked.one("at"))
+    let dropped = heard
+        && !grants.is_empty()
+        && grants
+            .iter()
+            .all(|grant| grant.purge != PurgeState::Awaited);
+    let at = timestamp_of(asked.one("at"))
         .map(|at| locale().moment(at))
         .unwrap_or_default();
-    let until = match time(asked.one("until")) {
+    let until = match timestamp_of(asked.one("until")) {
         Some(day) if !dropped => Some(say(msg!("page-taken-until", day))),
         _ => None,
     };
@@ -185,7 +188,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
             (
                 false,
                 "page-taken-unheard",
-                late(say(progress.of_end(peer, &view.markets))),
+                warning_span(say(progress.revocation_message(peer, &view.markets))),
             )
         },
         if grants.is_empty() {
@@ -221,7 +224,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
             }
         }
         @if !heard { (crate::markets::offer(&context, &view)) }
-        @if view.needs_taking_back_all() && !what.is_empty() && !context.is_company() {
+        @if view.needs_sweep() && !what.is_empty() && !context.is_company() {
             p { (say_about("loans-unlisted", peer)) }
             (link_line(take_back_path(peer, &[]), "page-take-back-all"))
         }
@@ -244,7 +247,7 @@ pub async fn values(
         .into_iter()
         .flat_map(|holding| holding.selectors)
         .collect_vec();
-    let is_column = allod_messages::things::is_column;
+    let is_column = allod_messages::fields::is_column;
     let single = selectors
         .iter()
         .map(String::as_str)

@@ -13,7 +13,7 @@ use maud::{Markup, Render, html};
 
 use crate::framework::{
     Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Reader, Routes, Tab,
-    late, parts::*,
+    parts::*, warning_span,
 };
 
 pub const HERE: &str = "/settings/backup";
@@ -27,7 +27,7 @@ pub fn routes() -> Routes {
 /// Says how the backup stands.
 pub fn state(kept: &MarketBackupJson) -> Markup {
     html! {
-        p { (msg!(kept.message(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some()))) }
+        p { (msg!(kept.message_id(), market = kept.market.as_text(), kept = u64::from(kept.last.is_some()))) }
         @for market in &kept.also { (paragraph(msg!("market-backup-also", market))) }
         @if !kept.shortened.is_empty() {
             (paragraph(msg!("market-backup-shortened", peers = some_names(kept.shortened.iter().collect_vec()))))
@@ -100,7 +100,7 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
     context.hand_over(Handover::NeedsWords(HERE)).await?;
     let mut chosen = sent.some("other").into_iter().chain(sent.all("market"));
     let Some(market) = chosen.next() else {
-        return Ok(context.tell(HERE, late(say("market-backup-none-chosen"))));
+        return Ok(context.tell(HERE, warning_span(say("market-backup-none-chosen"))));
     };
 
     let also = chosen.map(str::to_owned).collect_vec();
@@ -146,18 +146,18 @@ pub async fn holding(context: &PageContext) -> Markup {
 /// Returns a news item while the market has a backup that differs from the home.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let kept = reader.call(ShowMarketBackup::new()).await?;
-    let is_well = kept.deleting.is_empty() && (kept.is_kept_up() || kept.market.is_none());
+    let is_well = kept.deleting.is_empty() && (kept.is_healthy() || kept.market.is_none());
     let (path, action) = match kept.state.known() {
         Some(MarketBackupState::TooLarge) => ("/settings#copies", "market-backup-file"),
         _ => (HERE, "market-backup-see"),
     };
     let market = kept.market.as_text();
     let line = match kept.deleting.first() {
-        Some(market) if kept.is_kept_up() || kept.market.is_none() => {
+        Some(market) if kept.is_healthy() || kept.market.is_none() => {
             msg!("market-backup-deleting", market)
         }
         _ => msg!(
-            kept.message(),
+            kept.message_id(),
             market,
             kept = u64::from(kept.last.is_some())
         ),

@@ -11,7 +11,7 @@ use strum::IntoEnumIterator;
 
 use crate::framework::{
     Choice, Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
-    Tab, company_path, late, parts::*,
+    Tab, company_path, parts::*, warning_span,
 };
 
 const HERE: &str = "/settings/markets";
@@ -155,7 +155,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
     } else {
         context.items(ListPeers::new()).await?
     };
-    let by_invitation = markets::by_invitation(&markets, &peers);
+    let by_invitation = markets::named_by_invitations(&markets, &peers);
     let none = if by_invitation.is_empty() && !is_large {
         "page-markets-none"
     } else {
@@ -254,7 +254,9 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
         let lost_proxy = proxy
             .map(|_| say("page-markets-proxy-again"))
             .unwrap_or_default();
-        context.said = Some(late(html! { (context.refusal(&error)?) " " (lost_proxy) }));
+        context.said = Some(warning_span(
+            html! { (context.refusal(&error)?) " " (lost_proxy) },
+        ));
         return list(context, sent).await;
     }
 
@@ -280,18 +282,18 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
         .await?;
 
     let after = context.items(ListPeers::new()).await?;
-    let still_read = markets::still_read(&after, market);
+    let still_read = markets::peers_still_read(&after, market);
     let unheard = markets::unheard(&after, market);
-    let cut_off = markets::cut_off(&peers, &after, market);
+    let cut_off = markets::peers_cut_off(&peers, &after, market);
     let holders = markets::holders(&cut_off, &peers, &given);
     let said = html! {
         (msg!("markets-removed", market))
         @if !still_read.is_empty() { " " (msg!("markets-still-read", peers = some_of(&still_read))) }
-        @if !unheard.is_empty() { " " (late(msg!("markets-unheard", peers = some_of(&unheard)))) }
+        @if !unheard.is_empty() { " " (warning_span(msg!("markets-unheard", peers = some_of(&unheard)))) }
         @if !cut_off.is_empty() { " " (msg!("markets-cut-off", peers = some_of(&cut_off))) }
-        @if !holders.is_empty() { " " (late(msg!("markets-cut-off-lent", peers = some_of(&holders)))) }
+        @if !holders.is_empty() { " " (warning_span(msg!("markets-cut-off-lent", peers = some_of(&holders)))) }
         @for code in markets::codes_only_at(&codes, market) {
-            " " (late(msg!("page-code-dead-now", day = locale().day(&code.made))))
+            " " (warning_span(msg!("page-code-dead-now", day = locale().day(&code.made))))
         }
         @if markets::sells_at(&ours, market) { " " (say("markets-removed-selling")) }
     };

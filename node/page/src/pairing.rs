@@ -14,7 +14,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_formats::qr;
 use allod_protocol::{
-    model::refusal::Code, peer::pairing::invitation::read_invitation, step::command::PeerState,
+    model::refusal::Code, peer::pairing::invitation::parse_scanned, step::command::PeerState,
 };
 use axum::{
     body::Bytes,
@@ -30,7 +30,7 @@ use crate::{
     framework::{
         Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Routes,
         Section, Tab, back_to_company, bdi, company_path, company_places, customer_path,
-        document::bare, get, go, late, locked, parts::*,
+        document::bare, get, go, locked, parts::*, warning_span,
     },
     peers::untold::moved_path,
 };
@@ -127,9 +127,10 @@ async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError>
     } else {
         context.items(ListPeers::new()).await?
     };
-    missed.retain(PeerJson::is_missed);
-    let link =
-        |peer| moved_path(peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()));
+    missed.retain(PeerJson::is_unreachable_company);
+    let link = |peer| {
+        moved_path(peer).with_optional_param("text", Some(typed).filter(|typed| !typed.is_empty()))
+    };
     Ok(html! {
         @if !missed.is_empty() {
             div.note {
@@ -212,7 +213,7 @@ async fn choose_page(
 /// Renders the form that shows our own code, with what that needs.
 pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, PageError> {
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    if context.is_phone() && !status.is_reached() {
+    if context.is_phone() && !status.can_be_reached() {
         let id = if aim == Aim::Device {
             "devices-page-show-there"
         } else {
@@ -233,7 +234,7 @@ pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, Pa
             p { (crate::markets::suggestion(if is_device { "devices-market" } else { "page-markets-needed" })) }
         }
         @if status.reach == NodeReach::Market { (aside("invite-reach-market")) }
-        @if !status.is_reached() && context.is_owner() {
+        @if !status.can_be_reached() && context.is_owner() {
             (Choice::checkbox("reach", "reach", "yes")
                 .required(true)
                 .titled("page-connect-reach", "page-connect-reach-how"))
@@ -259,7 +260,7 @@ async fn read(context: PageContext, form: Multipart) -> PageResult {
     let why = match context.page.host().scan(picture).await {
         Ok(Some(found)) => return accept(&context, &found, Aim::of(&sent), &[]).await,
         Ok(None) => say_text("page-connect-no-code"),
-        Err(why) => locale().stopped(&name, why),
+        Err(why) => locale().stopped_text(&name, why),
     };
     refuse(&context, sent.exact("text"), Aim::of(&sent), why).await
 }
@@ -269,7 +270,7 @@ pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: Strin
     match aim {
         Aim::Company => choose_page(context, typed, None, Some(why)).await,
         Aim::Moved(peer) => moved_page(context, peer, typed, Some(why)).await,
-        Aim::Device => Ok(context.tell(DEVICES, late(why))),
+        Aim::Device => Ok(context.tell(DEVICES, warning_span(why))),
     }
 }
 
@@ -300,7 +301,7 @@ pub async fn named_markets(
     typed: &str,
     markets: &[&str],
 ) -> Result<Markup, PageError> {
-    let addresses = read_invitation(typed)
+    let addresses = parse_scanned(typed)
         .map(|scanned| scanned.addresses())
         .unwrap_or_default();
     let hosts = Vec::from_iter(
@@ -338,7 +339,7 @@ pub async fn accept(
             .await;
         found.map(|_| context.done(company_path(peer), say_about("page-relocated-done", peer)))
     } else {
-        let client = client.clone().speaking(lang());
+        let client = client.clone().with_lang(lang());
         let request = AcceptInvitation::new(typed)
             .markets(markets)
             .device(aim == Aim::Device);
@@ -352,7 +353,7 @@ pub async fn accept(
     };
 
     let error = match accepted {
-        Err(ClientError::Answered(error)) if error.code != Code::Locked => error,
+        Err(ClientError::Rejected(error)) if error.code != Code::Locked => error,
         other => return other.map_err(|error| context.trouble(&error)),
     };
     let is_new = !matches!(aim, Aim::Moved(_));
@@ -386,7 +387,7 @@ pub async fn accept(
 
 /// Why a counter code led to nobody, if a later try may succeed.
 fn counter_silence(view: &PairingJson) -> Option<ErrorBody> {
-    let error: ErrorBody = allod_client::read(view.error.clone()?).ok()?;
+    let error: ErrorBody = allod_client::parse_answer(view.error.clone()?).ok()?;
     (view.by_code && error.code == Code::Unreachable).then_some(error)
 }
 
@@ -436,8 +437,8 @@ struct Codes(std::sync::Mutex<Vec<InvitedJson>>);
 
 /// Draws a text as a QR code.
 pub fn drawn(text: &str) -> Markup {
-    let code = qr::Code::of(text)
-        .map(|code| code.svg())
+    let code = qr::Code::new(text)
+        .map(|code| code.to_svg())
         .unwrap_or_default();
     // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in
     // HTML.
@@ -464,7 +465,7 @@ async fn shown(context: PageContext, id: String) -> PageResult {
 
     let invitation = &invited.invitation;
     let (title, back_to) = beginning(invited.device);
-    let time = locale().clock(invited.expires.0);
+    let time = locale().time_of_day(invited.expires.0);
     let (how, name) = match invited.device {
         true => (
             heading("devices-page-scan", msg!("devices-page-until", time)),
@@ -479,7 +480,7 @@ async fn shown(context: PageContext, id: String) -> PageResult {
     context.question(Tab::Companies, title).show(html! {
         (back(back_to, title))
         (how)
-        @if invited.device && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty()) {
+        @if invited.device && parse_scanned(invitation).is_ok_and(|ours| ours.named_boxes().is_empty()) {
             div.note.bad { p { (crate::markets::suggestion("code-no-phones")) } }
         }
         div.qr role="img" aria-label=(say_text(name)) data-wait { (drawn(invitation)) }
@@ -559,13 +560,13 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
         Some(PairingState::Paired) => {
             return Ok(
                 match context.within(patience, first_ask(&context, peer)).await {
-                    Some(ask) => go(Url::new("/asks").part(&ask?)),
+                    Some(ask) => go(Url::new("/asks").segment(&ask?)),
                     None => context.done(company_path(peer), say_about("page-connected", peer)),
                 },
             );
         }
         Some(PairingState::Ended) => {
-            let error = allod_client::read(view.error.take().unwrap_or_default())
+            let error = allod_client::parse_answer(view.error.take().unwrap_or_default())
                 .map_err(|error| context.trouble(&error))?;
             stopped(
                 "page-connect-failed",
@@ -694,8 +695,8 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
             .await
             .is_ok();
     Ok(go(Url::new("/connect")
-        .part(&id)
-        .with_some("name", is_renamed.then_some(wanted))))
+        .segment(&id)
+        .with_optional_param("name", is_renamed.then_some(wanted))))
 }
 
 fn waiting(here: &str, peer: &str, is_device: bool) -> Markup {

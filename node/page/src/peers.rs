@@ -71,7 +71,7 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
                     "doubt-we-are-paused" if context.is_company() => (paragraph("page-doubt-publish")),
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
                     _ => {
-                        @if peer.needs_taking_back_all() && !context.is_company() {
+                        @if peer.needs_sweep() && !context.is_company() {
                             (link_line(take_back_path(name, &[]), "page-take-back-all"))
                         }
                         (link_line(path("end"), "page-doubt-end"))

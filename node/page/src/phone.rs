@@ -16,7 +16,7 @@ use maud::Markup;
 use crate::{
     framework::{
         Features, FormData, Handover, PageContext, PageResult, Reader, Routes, Section, Tab,
-        chosen, features::Added, frame::TabLink, go, late, news::Source,
+        chosen, features::Added, frame::TabLink, go, news::Source, warning_span,
     },
     rights::new::{choose_company, choose_right},
     screens, terms,
@@ -59,7 +59,7 @@ impl Features for Phone {
         Box::pin(async move {
             match screen {
                 Handover::NeedsWords(then) if words::unconfirmed(context).await?.is_some() => {
-                    Err(go(Url::new("/words").with("then", then)).into())
+                    Err(go(Url::new("/words").with_param("then", then)).into())
                 }
                 _ => Ok(()),
             }
@@ -73,7 +73,7 @@ impl Features for Phone {
     fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>> {
         Box::pin(async {
             let mut peers = context.items(ListPeers::new()).await?;
-            peers.retain(|peer| peer.kind.is(NodeKind::Vendor) && peer.state != PeerState::Closed);
+            peers.retain(|peer| peer.kind.is(NodeKind::Company) && peer.state != PeerState::Closed);
             Ok(peers.into_iter().map(|peer| (peer.id, peer.peer)).collect())
         })
     }
@@ -102,7 +102,7 @@ async fn send_request(mut context: PageContext, sent: FormData) -> PageResult {
     {
         Ok(made) => Ok(go(path(&made.request.request))),
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             new_request(context, sent).await
         }
     }

@@ -2,7 +2,7 @@
 //! reach them.
 
 use allod_api::{GrantJson, RecipientJson};
-use allod_messages::things::of_selectors;
+use allod_messages::fields::groups_of_selectors;
 use maud::{Markup, html};
 
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
 /// Names all of these things. A list that ends in "and 3 more" could hide the one that matters.
 fn things(selectors: &[String]) -> Markup {
     all_of(
-        of_selectors(&locale(), selectors)
+        groups_of_selectors(&locale(), selectors)
             .iter()
             .map(|thing| mention_own(&thing.selectors)),
     )
@@ -46,9 +46,12 @@ pub fn reached<'g>(
     loans: impl IntoIterator<Item = &'g GrantJson>,
     only: &[&str],
 ) -> Markup {
-    let all = RecipientJson::merged(loans.into_iter().flat_map(|loan| &loan.recipients));
+    let all = RecipientJson::merge_all(loans.into_iter().flat_map(|loan| &loan.recipients));
     let is_wanted = |selector: &str| only.is_empty() || only.contains(&selector);
-    let all = Vec::from_iter(all.into_iter().filter_map(|one| one.only(is_wanted)));
+    let all = Vec::from_iter(
+        all.into_iter()
+            .filter_map(|one| one.restricted_to(is_wanted)),
+    );
     html! {
         @if !all.is_empty() {
             section.note #recipients {

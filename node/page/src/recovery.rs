@@ -14,7 +14,7 @@ use itertools::Itertools;
 use maud::{Markup, html};
 use rand_core::Rng;
 
-use crate::framework::{Field, FormData, PageContext, document::bare, late, parts::*};
+use crate::framework::{Field, FormData, PageContext, document::bare, parts::*, warning_span};
 
 impl PageContext {
     /// Renders the status message of the previous step.
@@ -24,7 +24,7 @@ impl PageContext {
 }
 
 pub fn why_failed(failure: Failure) -> Markup {
-    late(Messages::of(lang()).text(msg!(failure.id, ..failure.facts.into())))
+    warning_span(Messages::of(lang()).text(msg!(failure.id, ..failure.facts.into())))
 }
 
 /// Picks the numbers of three different words, from 1 and in order.
@@ -132,5 +132,5 @@ pub async fn sent_backup(
 /// Says that a backup of this time was restored. Only the person can tell whether a market gave her
 /// the newest.
 pub fn restored(at: Timestamp) -> Markup {
-    html! { (say("page-restored")) " " (msg!("page-restored-at", day = at, time = locale().clock(at))) }
+    html! { (say("page-restored")) " " (msg!("page-restored-at", day = at, time = locale().time_of_day(at))) }
 }

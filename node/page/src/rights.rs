@@ -12,8 +12,8 @@ use allod_api::{
     ShowRight, Time, WithdrawRight,
 };
 use allod_messages::{
-    rights::{last_day, path, standing, subject},
-    things::{kind_label, parts},
+    fields::{kind_label, split_path},
+    rights::{last_day, path, state_text, subject},
 };
 use maud::{Markup, html};
 
@@ -75,7 +75,7 @@ async fn all(context: PageContext) -> PageResult {
                                 @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
                                 p.end { (addressee(request)) }
                             }
-                            p.late[request.state == RequestState::Overdue] { (standing(&locale(), request)) }
+                            p.late[request.state == RequestState::Overdue] { (state_text(&locale(), request)) }
                         }
                     }
                 }
@@ -92,7 +92,7 @@ fn counts(one: &RequestJson) -> bool {
         || one
             .letter
             .iter()
-            .all(|letter| !letter.proceeding.posted().is_empty())
+            .all(|letter| !letter.proceeding.posted_letters().is_empty())
 }
 
 /// The name of the company to which a request went, as a link to its page.
@@ -131,7 +131,7 @@ pub fn sent(requests: &[RequestJson]) -> Markup {
     let line = |request: &&RequestJson| {
         html! {
             (dated_row(name_link(path(&request.request), &subject(request, lang())), locale().day(&request.asked)))
-            p.late[request.state == RequestState::Overdue] { (bdi(&standing(&locale(), request))) }
+            p.late[request.state == RequestState::Overdue] { (bdi(&state_text(&locale(), request))) }
         }
     };
 
@@ -176,7 +176,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     context.screen(Tab::Companies, say_text(request.right.message("right"))).show(html! {
         (back("/requests", "page-requests"))
         div.top {
-            h1 { (standing(&locale(), &request)) }
+            h1 { (state_text(&locale(), &request)) }
             p.lead { (addressee(&request)) " · " (say(request.right.message("right"))) }
             @if !request.paths.is_empty() {
                 p { (msg!("rights-only", paths = in_words(&request.paths))) }
@@ -191,7 +191,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
                 li { b { (about("page-request-longer")) } (explained(extension)) }
             }
             @if let Some(answer) = &request.answer {
-                li { b { (standing(&locale(), &request)) } (explained(answer)) }
+                li { b { (state_text(&locale(), &request)) } (explained(answer)) }
             } @else {
                 li.now {
                     b { (about("page-request-today")) }
@@ -218,7 +218,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
 
 /// Names the paths of the person's request in words.
 fn in_words(paths: &[String]) -> Markup {
-    all_of(paths.iter().map(|path| match parts(path) {
+    all_of(paths.iter().map(|path| match split_path(path) {
         (kind, "" | "*" | "me", "") => bdi(&kind_label(&locale(), kind)),
         (kind, id, "") => bdi(&format!("{} ({id})", kind_label(&locale(), kind))),
         _ => mention_own(&[path]),

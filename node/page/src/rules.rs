@@ -6,16 +6,16 @@ use allod_api::{
     Text, Url,
 };
 use allod_client::ClientError;
-use allod_messages::things::{kind_label, purpose};
+use allod_messages::fields::{kind_label, purpose};
 use allod_protocol::{model::purpose::Purpose, step::command::PeerState, wire::body::NodeKind};
 use maud::{Markup, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi,
+        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, as_strs, bdi,
         company_path, company_places, mention, mention_own, mentioned, parts::*, take_back_path,
-        texts, time,
+        timestamp_of,
     },
 };
 
@@ -100,7 +100,7 @@ fn either(parts: impl Iterator<Item = Markup>) -> Markup {
 /// Names a rule, such as "Toits d’Avril" or "Whoever asks for your phone".
 fn name(rule: &RuleJson, peer: fn(&str) -> Markup) -> Markup {
     let what = &rule.what;
-    let terms = texts(&rule.purposes);
+    let terms = as_strs(&rule.purposes);
     let things = if what.is_empty() {
         say("page-rules-something")
     } else {
@@ -123,7 +123,9 @@ fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
         html! {
             div.row {
                 h3.name { (self::name(rule, mentioned)) }
-                form.end method="post" action=(context.to(Url::new("/rules").part(&rule.rule).word("end"))) {
+                form.end method="post" action=(
+                    context.to(Url::new("/rules").segment(&rule.rule).literal_segment("end"))
+                ) {
                     (second_button(with_unseen("page-rules-end", name)))
                 }
             }
@@ -136,10 +138,10 @@ fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
                 (msg!("page-rules-answered", count = rule.answered, peer = rule.last_peer.as_text(), day))
             }
             @for waiting in &rule.waiting {
-                @let ask = Url::new("/asks").part(&waiting.ask);
+                @let ask = Url::new("/asks").segment(&waiting.ask);
                 (bold_line(msg!("page-rules-waiting", peer = mentioned(&waiting.peer))))
                 @let decline = say_about("page-rules-waiting-no", &waiting.peer);
-                (context.confirm(ask.clone().word("why"), &[], decline, ask, "page-ask-see"))
+                (context.confirm(ask.clone().literal_segment("why"), &[], decline, ask, "page-ask-see"))
             }
         }
     };
@@ -247,7 +249,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         };
 
         let end = if loan.active {
-            locale().until(time(&loan.until))
+            locale().until(timestamp_of(&loan.until))
         } else {
             say("rules-loan-over")
         };

@@ -186,7 +186,7 @@ impl Host for Server {
     }
 
     fn is_protected(&self) -> bool {
-        let vault = VaultFile::of(&self.home).read();
+        let vault = VaultFile::for_home(&self.home).read();
         !self.is_of_shard() && !vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None)
     }
 
@@ -195,7 +195,7 @@ impl Host for Server {
     }
 
     fn is_of_shard(&self) -> bool {
-        self.auth.lease.get().is_some_and(Lease::is_of_shard)
+        self.auth.lease.get().is_some_and(Lease::is_on_shard)
     }
 
     fn is_demo(&self) -> bool {
@@ -220,12 +220,12 @@ impl Host for Server {
     }
 }
 
-/// These methods are for a page that [`Page::of`] made, and panic on any other.
+/// These methods are for a page that [`Page::select`] made, and panic on any other.
 impl Page {
     /// Creates the page of this home. It does not listen yet.
     #[must_use]
     pub fn of(home: &Path, first: FirstVisit, features: &'static dyn Features) -> Self {
-        let place = Place::load(home).unwrap_or_else(|| Place::new(Lang::of_system()));
+        let place = Place::load(home).unwrap_or_else(|| Place::new(Lang::from_system()));
         Self::served(home, place, Auth::default(), first, features)
     }
 
@@ -258,7 +258,7 @@ impl Page {
             first,
             shards: OnceLock::new(),
         };
-        Self::new(Client::inside(COMPUTER), Box::new(server), features)
+        Self::new(Client::detached(COMPUTER), Box::new(server), features)
     }
 
     /// Connects the page with its node, once that has started.
@@ -310,7 +310,7 @@ impl Page {
 
     async fn link_with(&self, ticket: &str) -> Result<String, Failure> {
         if matches!(
-            spawn_blocking(allod_platform::caller::can_be_named).await,
+            spawn_blocking(allod_platform::caller::can_identify_callers).await,
             Ok(Ok(false))
         ) {
             return Err(NodeRefusal::CallerUnknown {}.into());

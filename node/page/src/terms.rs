@@ -9,13 +9,14 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{
-    Message, letter_format,
+    Message,
+    fields::purpose,
+    letter_format,
     terms::{receipt_id, receipt_text, title},
-    things::purpose,
 };
 use allod_protocol::{
     model::id::AskId,
-    sharing::terms::{clauses::Ready, sets},
+    sharing::terms::{clauses::PredefinedClause, sets},
 };
 use axum::response::Response;
 use itertools::Itertools;
@@ -52,12 +53,12 @@ pub fn routes() -> Routes {
 
 /// The screen of a proposal.
 pub fn path(id: &str) -> String {
-    Url::new("/terms").part(id).as_str().to_owned()
+    Url::new("/terms").segment(id).as_str().to_owned()
 }
 
 /// Renders a clause. A custom clause is quoted, since a company may have written it.
 fn sentence(clause: &ClauseJson) -> Markup {
-    let said = clause.said(lang());
+    let said = clause.text_in(lang());
     html! { @if clause.is_own() { (quoted(&said)) } @else { (said) } }
 }
 
@@ -67,7 +68,7 @@ pub fn numbered(clauses: &[ClauseJson]) -> Markup {
 }
 
 fn standing(one: &ProposalJson) -> Message {
-    msg!(one.standing(), peer = &one.who)
+    msg!(one.state_message_id(), peer = &one.who)
 }
 
 /// The person's default. A company has none.
@@ -154,7 +155,7 @@ async fn choose(context: PageContext) -> PageResult {
     let sets = context.items(ListTerms::new()).await?;
     let now = default_of(&sets).map_or(&[][..], |set| &set.clauses);
     let has = |word: &str| now.iter().any(|clause| clause.clause == word);
-    let ready = &sets[..sets::READY.len().min(sets.len())];
+    let ready = &sets[..sets::PREDEFINED.len().min(sets.len())];
     let base = ready
         .iter()
         .rfind(|set| set.clauses.iter().all(|clause| has(&clause.clause)));
@@ -192,14 +193,14 @@ async fn choose(context: PageContext) -> PageResult {
             fieldset.part {
                 (legend("terms-page-more"))
                 div.choices {
-                    @for ready in EXTRAS.into_iter().chain(added).filter_map(Ready::named) {
-                        @let clause = ClauseJson::from(&ready.clause());
+                    @for ready in EXTRAS.into_iter().chain(added).filter_map(PredefinedClause::by_keyword) {
+                        @let clause = ClauseJson::from(&ready.to_clause());
                         @let hint = html! {
                             (say(format!("terms-hint-{}", clause.kept_by))) " "
-                            (say(format!("terms-behind-{}", ready.word)))
+                            (say(format!("terms-behind-{}", ready.keyword)))
                         };
-                        (Choice::checkbox("clause", ready.word, ready.word)
-                            .checked(has(ready.word))
+                        (Choice::checkbox("clause", ready.keyword, ready.keyword)
+                            .checked(has(ready.keyword))
                             .titled(sentence(&clause), hint))
                     }
                 }
@@ -254,10 +255,10 @@ async fn propose(context: PageContext, sent: FormData) -> PageResult {
     let terms = sent.one("terms");
     match context.try_call(ProposeTerms::new(who, terms)).await {
         Ok(answer) => Ok(go(path(&answer.proposal))),
-        Err(ClientError::Answered(error)) if needs_letter(&error.id) => {
+        Err(ClientError::Rejected(error)) if needs_letter(&error.id) => {
             Ok(go(Url::new("/terms/letter")
-                .with("who", who)
-                .with("terms", terms)))
+                .with_param("who", who)
+                .with_param("terms", terms)))
         }
         Err(error) => Err(context.trouble(&error)),
     }
@@ -268,7 +269,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
         let AskDetailJson { ask, under, .. } = context.call(ShowAsk::new(&id)).await?;
         return match under.filter(|choice| choice.state == TermsState::Differs) {
             Some(choice) => question(&context, &id, &ask.peer, &choice.changes, Some(&ask)).await,
-            None => Ok(go(Url::new("/asks").part(&id))),
+            None => Ok(go(Url::new("/asks").segment(&id))),
         };
     }
 
@@ -287,7 +288,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
     loans.retain(|loan| one.hash.as_ref() == Some(&loan.agreement));
     context.screen(Tab::Companies, "terms-page").show(html! {
         (back("/terms", "terms-page"))
-        div.top { h1 { (msg!(one.standing(), peer = mentioned(&one.who))) } p.lead { (locale().day(&one.at)) } }
+        div.top { h1 { (msg!(one.state_message_id(), peer = mentioned(&one.who))) } p.lead { (locale().day(&one.at)) } }
         (numbered(&one.clauses))
         (crate::recipients::reached(&context, &one.who, loans.iter().filter(|loan| !loan.is_held()), &[]))
         @if let Some(day) = one.until { p { (msg!("terms-until", day)) } }
@@ -392,7 +393,7 @@ async fn question(
 }
 
 async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let ask = Url::new("/asks").part(sent.one("ask"));
+    let ask = Url::new("/asks").segment(sent.one("ask"));
     if sent.one("answer") == "no" {
         context.call(DeclineAsk::new(sent.one("ask"))).await?;
         return Ok(context.done("/", "page-no-done"));
@@ -435,8 +436,8 @@ pub fn before_ask(detail: &AskDetailJson) -> Option<Response> {
         .filter(|choice| choice.needs_answer())?;
     let id = &detail.ask.ask;
     Some(go(Url::new("/terms")
-        .part(choice.proposal.as_deref().unwrap_or(id))
-        .with("ask", id)))
+        .segment(choice.proposal.as_deref().unwrap_or(id))
+        .with_param("ask", id)))
 }
 
 /// Whether an ask cannot be answered because its terms are not signed.
@@ -475,7 +476,7 @@ pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJs
                 ol.terms { @for clause in &under.clauses { (term_item(said(clause))) } }
                 p { (bold("terms-page-broken")) " " (say_about("terms-page-broken-then", peer)) }
             }))
-            @if !is_basic { (bold_line(msg!(under.standing(), peer))) }
+            @if !is_basic { (bold_line(msg!(under.state_message_id(), peer))) }
             @if !is_basic && !recipients.is_empty() { p { (msg!("recipients-exception", peer, names = names())) } }
             @if is_unsigned(under) {
                 (Choice::checkbox("terms", sets::BUILT_IN, sets::BUILT_IN)

@@ -8,7 +8,7 @@ use allod_api::{
     ShowThread, ThreadJson, UnmutePeer, Url,
 };
 use allod_client::ClientError;
-use allod_messages::customers::when;
+use allod_messages::customers::time_element;
 use allod_protocol::{
     exchanges::threads::MessageState,
     step::command::{NodeKind, PeerState},
@@ -19,7 +19,7 @@ use crate::{
     domain::identity,
     framework::{
         FormData, Item, LINES, Locale, PageContext, PageResult, Rank, Reader, Routes, Tab,
-        TextArea, bdi, company_path, company_places, customer_path, go, late, parts::*,
+        TextArea, bdi, company_path, company_places, customer_path, go, parts::*, warning_span,
     },
 };
 
@@ -37,7 +37,7 @@ pub fn routes() -> Routes {
 }
 
 pub fn path(id: &str) -> String {
-    Url::new(HERE).part(id).as_str().to_owned()
+    Url::new(HERE).segment(id).as_str().to_owned()
 }
 
 /// The way to the thread from a company's screen.
@@ -69,9 +69,14 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |thread: &ThreadJson| {
         let title = msg!("threads-wrote", peer = &thread.peer);
         let here = path(&thread.id);
-        let item = Item::new(Rank::Waits, title, &here, when(&locale(), thread.at))
-            .cause(thread.at)
-            .lasting();
+        let item = Item::new(
+            Rank::Waits,
+            title,
+            &here,
+            time_element(&locale(), thread.at),
+        )
+        .cause(thread.at)
+        .lasting();
         item.action(&here, "threads-read")
             .actions(reader.button(format!("{here}/done"), "threads-settle"))
     };
@@ -88,7 +93,7 @@ fn name(thread: &ThreadJson) -> Markup {
 
 /// The link to the next page of the screen at `path`.
 fn older(path: &str, next: Option<&str>) -> Markup {
-    html! { @if let Some(next) = next { (link_line(Url::new(path).with("after", next), "threads-older")) } }
+    html! { @if let Some(next) = next { (link_line(Url::new(path).with_param("after", next), "threads-older")) } }
 }
 
 async fn all(context: PageContext) -> PageResult {
@@ -106,8 +111,8 @@ async fn all(context: PageContext) -> PageResult {
             @if context.is_complete() { (paragraph("threads-none")) }
         } @else {
             (ledger(&items, |thread| html! {
-                (titled_row(link_to(path(&thread.id), name(thread)), when(&locale(), thread.at)))
-                @if let Some(standing) = thread.standing() { (bold_line(standing)) }
+                (titled_row(link_to(path(&thread.id), name(thread)), time_element(&locale(), thread.at)))
+                @if let Some(standing) = thread.state_message_id() { (bold_line(standing)) }
             }))
         }
         (older(HERE, next.as_deref()))
@@ -120,7 +125,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
 
 async fn thread(context: &PageContext, id: &str, typed: &str) -> PageResult {
     let peer = context.peer(id).await?;
-    Locale::set_of_person(!peer.kind.is(NodeKind::Vendor));
+    Locale::set_of_person(!peer.kind.is(NodeKind::Company));
     let page = context
         .call(
             ShowThread::new(&peer.id)
@@ -195,7 +200,7 @@ fn line(peer: &str, message: &MessageJson) -> Markup {
         html! { @for (place, line) in lines.enumerate() { @if place > 0 { br; } (bdi(line)) } };
     html! {
         li {
-            (when(&locale(), message.at))
+            (time_element(&locale(), message.at))
             div {
                 @if is_theirs {
                     (bold_line(bdi(peer)))
@@ -203,7 +208,7 @@ fn line(peer: &str, message: &MessageJson) -> Markup {
                 } @else {
                     p {
                         (bold("threads-you")) " · "
-                        span.late[message.state == MessageState::NotDelivered] { (say(message.standing())) }
+                        span.late[message.state == MessageState::NotDelivered] { (say(message.state_message_id())) }
                     }
                     p.yours { (text) }
                 }
@@ -216,11 +221,11 @@ async fn send(mut context: PageContext, id: String, sent: FormData) -> PageResul
     let text = sent.one("text").replace('\r', "");
     match context.try_call(SendMessage::new(&id, &text)).await {
         Ok(message) if message.state == MessageState::NotDelivered => {
-            Ok(context.tell(path(&id), failed(message.standing())))
+            Ok(context.tell(path(&id), failed(message.state_message_id())))
         }
-        Ok(message) => Ok(context.tell(path(&id), message.standing())),
+        Ok(message) => Ok(context.tell(path(&id), message.state_message_id())),
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             thread(&context, &id, &text).await
         }
     }

@@ -3,7 +3,7 @@
 use allod_api::{ComputedAnswerJson, Items, ListComputedAnswers};
 use allod_app::{
     computed,
-    computed::Computed,
+    computed::AnswerState,
     server::{Api, Reply, Routes},
 };
 use allod_formats::json::scalar_to_json;
@@ -15,18 +15,18 @@ pub fn routes() -> Routes {
 }
 
 async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<ComputedAnswerJson>> {
-    let as_of = computed::as_of(&api);
+    let as_of = computed::current_month(&api);
     let described =
         |answer: ComputedAnswer, value: Result<Scalar, &str>, is_fixed: bool| ComputedAnswerJson {
             path: answer.as_str().to_owned(),
             value: value.as_ref().ok().map(scalar_to_json),
-            as_of: as_of.first.to_string(),
+            as_of: as_of.first_day.to_string(),
             fixed: is_fixed && value.is_ok(),
             missing: value.err().map(str::to_owned),
-            delicate: answer.is_delicate(),
+            delicate: answer.is_sensitive(),
         };
 
-    let listed = |one: Computed| {
+    let listed = |one: AnswerState| {
         described(
             one.answer,
             one.value.map_err(|lack| lack.as_str()),
@@ -40,7 +40,7 @@ async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<Compu
             .map(|answer| described(answer, Err(ComputedAnswerJson::PERSON), false))
             .collect()
     } else {
-        computed::all(&api, &as_of, &Vec::from_iter(ComputedAnswer::iter()))
+        computed::evaluate(&api, &as_of, &Vec::from_iter(ComputedAnswer::iter()))
             .await?
             .into_iter()
             .map(listed)

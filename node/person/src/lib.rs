@@ -69,7 +69,7 @@ pub fn with_hooks(hooks: Hooks) -> Hooks {
         show_right: Some(|api, id| Box::pin(letters::sending::with_outgoing(api, id))),
         after_removal: Some(|api, kind| {
             Box::pin(async move {
-                allod_app::files::after_removal(api, kind.as_ref()).await?;
+                allod_app::files::clean_up_after_removal(api, kind.as_ref()).await?;
                 insights::names::after_removal(api, kind.as_ref()).await?;
                 letters::move_plan::after_removal(api, kind.as_ref()).await
             })

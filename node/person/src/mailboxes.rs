@@ -9,7 +9,7 @@ pub mod routes;
 use std::time::Duration;
 
 use allod_api::MailboxState;
-use allod_app::server::{Api, Reply, rows::Row};
+use allod_app::server::{Api, Reply, rows::SingletonRow};
 use allod_core::failure::{Failure, NodeRefusal};
 pub use allod_mail::Service;
 use allod_mail::{Account, Error};
@@ -29,7 +29,7 @@ struct Mailboxes {
 
 impl Coded for Mailboxes {}
 
-impl Row for Mailboxes {
+impl SingletonRow for Mailboxes {
     const NAME: &'static str = "mailboxes";
 }
 
@@ -60,7 +60,7 @@ pub const fn state_after(error: &Error) -> MailboxState {
 }
 
 pub async fn all(api: &Api) -> Reply<Vec<Mailbox>> {
-    Ok(api.row::<Mailboxes>().await?.all)
+    Ok(api.load_row::<Mailboxes>().await?.all)
 }
 
 pub async fn accounts(api: &Api) -> Reply<impl Iterator<Item = Account> + use<>> {
@@ -145,11 +145,11 @@ struct ChangeSignal(watch::Sender<()>);
 
 /// Signals each mailbox that is saved or removed, and each lock and unlock.
 pub fn changes(api: &Api) -> watch::Receiver<()> {
-    api.kept::<ChangeSignal>().0.subscribe()
+    api.state::<ChangeSignal>().0.subscribe()
 }
 
 pub fn wake(api: &Api) {
-    api.kept::<ChangeSignal>().0.send_replace(());
+    api.state::<ChangeSignal>().0.send_replace(());
 }
 
 /// The refusal for an error of one of an account's servers.

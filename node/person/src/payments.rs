@@ -12,15 +12,15 @@ use allod_api::{
 use allod_app::{
     books::books,
     index::with_index,
-    server::{Api, Reply, Routes, bad_parameter, page},
+    server::{Api, Reply, Routes, bad_parameter, parse_page},
 };
 use allod_core::failure::NodeRefusal;
 use allod_finance::{
     Books,
-    sums::{Filter, Flow, Group, INCOME, Line, REFUNDS, Step, Total, categories},
+    sums::{Filter, Flow, GroupBy, INCOME, Line, PeriodLength, REFUNDS, Total, categories},
 };
 use allod_formats::import::mail;
-use allod_messages::insights::written;
+use allod_messages::insights::decimal_text;
 use allod_protocol::model::refusal::Code;
 use allod_search::Index;
 use itertools::Itertools;
@@ -36,7 +36,7 @@ pub fn routes() -> Routes {
 }
 
 async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJson> {
-    let limit = page(request.limit, None)?.limit;
+    let limit = parse_page(request.limit, None)?.limit;
     let skip = request.after.unwrap_or(0);
     let books = books(&api).await?;
     let records = std::mem::take(&mut request.record);
@@ -45,7 +45,7 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
         let (mut lines, mut totals) = if records.is_empty() {
             (
                 books.lines(&filter, skip, limit + 1),
-                books.totals(&filter, Step::Whole, Group::Nothing),
+                books.totals(&filter, PeriodLength::Whole, GroupBy::Nothing),
             )
         } else {
             let ids: HashSet<&str> = records
@@ -54,7 +54,7 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
                 .collect();
             (
                 books
-                    .lines_of(&ids, &filter.days)
+                    .lines_of_records(&ids, &filter.days)
                     .into_iter()
                     .skip(skip)
                     .collect(),
@@ -98,10 +98,12 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter
     let payees = match (request.company, request.payee) {
         (None, None) => None,
         (Some(who), None) => Some(some(of_company(api, books, &who).await?, who)?),
-        (None, Some(name)) => Some(some(books.payees_named(&name), name)?),
+        (None, Some(name)) => Some(some(books.find_payees(&name), name)?),
         (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with company")),
     };
-    let flow = category.as_deref().map_or(Flow::Spending, Flow::of);
+    let flow = category
+        .as_deref()
+        .map_or(Flow::Spending, Flow::for_category);
 
     let filter = Filter {
         flow,
@@ -109,7 +111,7 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter
         category,
         payees,
         currency,
-        only: None,
+        payment_indexes: None,
     };
 
     let Some(id) = request.contract else {
@@ -137,7 +139,7 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter
         .find(|contract| contract.payments.iter().any(is_named));
     Ok(Filter {
         payees: contract.map(|contract| BTreeSet::from([contract.name.clone()])),
-        only: Some(
+        payment_indexes: Some(
             contract
                 .map(|contract| contract.payments.clone())
                 .unwrap_or_default(),
@@ -165,10 +167,10 @@ async fn of_company(api: &Api, books: &Books, who: &str) -> Reply<BTreeSet<Strin
     match found {
         Ok(entry) => Ok(books
             .payees()
-            .filter(|name| entry.keys.contains(&mail::key(name)))
+            .filter(|name| entry.keys.contains(&mail::name_key(name)))
             .map(Into::into)
             .collect()),
-        Err(failure) if failure.code == Code::NotFound => Ok(books.payees_named(who)),
+        Err(failure) if failure.code == Code::NotFound => Ok(books.find_payees(who)),
         Err(failure) => Err(failure),
     }
 }
@@ -186,7 +188,7 @@ fn payment_json(
         label: label_of(index, &record),
         record,
         date: payment.day.to_string(),
-        amount: written(*amount),
+        amount: decimal_text(*amount),
         currency: payment.currency.to_string(),
         payee: payment.payee.as_ref().map(|payee| payee.name.clone()),
         category: (*category).to_owned(),
@@ -205,7 +207,7 @@ fn total_json(
     }: &Total<'_>,
 ) -> PaymentsTotalJson {
     PaymentsTotalJson {
-        amount: written(amount),
+        amount: decimal_text(amount),
         currency: currency.to_owned(),
         count,
         refunds,

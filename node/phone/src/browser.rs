@@ -6,7 +6,7 @@
 use std::{cell::OnceCell, net::IpAddr, time::Duration};
 
 use allod_core::{
-    disk_space::Space,
+    disk_space::DiskSpace,
     http_client::{Connection, HttpCall, Reach, Route, WebError, is_public},
     system::{BoxFuture, Environment},
 };
@@ -104,27 +104,27 @@ pub fn describe() -> Browser {
 }
 
 /// The storage space that the browser gives the app, if it reports that.
-pub fn space() -> Option<Space> {
+pub fn storage_space() -> Option<DiskSpace> {
     let space = shell().space();
-    Some(Space {
+    Some(DiskSpace {
         free_bytes: space.get(0).as_f64()? as u64,
-        whole_bytes: space.get(1).as_f64()? as u64,
+        total_bytes: space.get(1).as_f64()? as u64,
     })
 }
 
 /// Has the open screen look for changes.
-pub fn news() {
+pub fn notify_changes() {
     shell().news();
 }
 
 /// Notifies the shell that the engine has ended for good.
-pub fn stopped() {
+pub fn notify_stopped() {
     shell().stopped();
 }
 
 /// Begins a call at once, and returns what `read` makes of its value, or `None` if it failed.
 /// Dropping the future aborts the signal that the call was given.
-fn call<T: Send + 'static>(
+fn call_shell<T: Send + 'static>(
     begin: impl FnOnce(&Shell, JsValue) -> Promise,
     read: fn(JsValue) -> Option<T>,
 ) -> BoxFuture<'static, Option<T>> {
@@ -149,7 +149,7 @@ pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
     let values = batch
         .writes()
         .map(|(_, value)| value.map_or(JsValue::NULL, |bytes| Uint8Array::from(bytes).into()));
-    let committed = call(
+    let committed = call_shell(
         |shell, _| shell.commit(keys, values.collect()),
         |_| Some(()),
     );
@@ -163,20 +163,20 @@ pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
 /// The text of the QR code in a picture. It is read in a worker, which is ended if it takes too
 /// long.
 pub fn scan(picture: &[u8]) -> BoxFuture<'static, Option<String>> {
-    call(
+    call_shell(
         |shell, _| shell.scan(picture.into()),
         |text| text.as_string(),
     )
 }
 
 /// The browser in which the app runs.
-pub const BROWSER: &dyn Environment = &InBrowser;
+pub const BROWSER: &dyn Environment = &BrowserEnvironment;
 
-struct InBrowser;
+struct BrowserEnvironment;
 
-impl Environment for InBrowser {
+impl Environment for BrowserEnvironment {
     fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
-        let slept = call(
+        let slept = call_shell(
             |shell, signal| shell.sleep(time.as_secs_f64() * 1_000.0, signal),
             |_| Some(()),
         );
@@ -207,7 +207,7 @@ impl Environment for InBrowser {
                 .map_err(|_| WebError::NotAllowed)?;
             let call = HttpCall {
                 request,
-                within,
+                timeout: within,
                 answer_max_bytes: max_bytes + 1,
                 is_long_poll: false,
             };
@@ -230,7 +230,7 @@ impl Environment for InBrowser {
         }
     }
 
-    fn is_local_trial(&self) -> bool {
+    fn is_served_locally(&self) -> bool {
         is_this_machine(&describe().host)
     }
 }
@@ -274,7 +274,7 @@ impl Connection for Fetcher {
     fn send(&self, http_call: HttpCall) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>> {
         let HttpCall {
             request,
-            within,
+            timeout: within,
             answer_max_bytes,
             ..
         } = http_call;
@@ -289,7 +289,7 @@ impl Connection for Fetcher {
             .map(|(name, value)| pair(name.as_str(), value.to_str().unwrap_or_default()))
             .collect();
         let body = request.body().as_deref().map(Uint8Array::from);
-        let answer = call(
+        let answer = call_shell(
             |shell, signal| shell.http(line, headers, body, answer_max_bytes as f64, signal),
             parse_http_answer,
         );

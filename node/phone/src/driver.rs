@@ -19,12 +19,12 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::BATCH_EVENTS_MAX,
     market::{
-        clients::Clients,
-        courier::{self, EVENTS_WAITING, LinkCommand},
+        client_pool::ClientPool,
+        courier::{self, LinkCommand, PENDING_EVENTS_MAX},
     },
     memory_store::MemoryStore,
     system::Instant,
-    vault::protect,
+    vault::set_passphrase,
 };
 use allod_crypto::Vault;
 use allod_formats::time_text;
@@ -35,7 +35,7 @@ use allod_protocol::{
     peer::platform::Platform,
     step::{
         command::{Answer, AnyCommand, AnyOutput, NodeKind, Ticket},
-        effect::{Effect, Errand},
+        effect::{Effect, MarketAction},
         event::Event,
         store::{Batch, Store, StoreResult},
     },
@@ -69,12 +69,12 @@ pub struct Driver {
     pub home: Home,
     pub store: MemoryStore,
     pub event_buffer: Arc<EventBuffer>,
-    pub markets: Clients,
+    pub markets: ClientPool,
     pub began: Instant,
 }
 
 /// An engine with its courier.
-struct Running<'d> {
+struct RunningEngine<'d> {
     driver: &'d mut Driver,
     engine: Host,
     courier: mpsc::UnboundedSender<courier::Order>,
@@ -82,7 +82,7 @@ struct Running<'d> {
     next_ticket: u64,
     /// The events that wait for the next batch.
     inbox: VecDeque<Event>,
-    storage: DiskWatch,
+    disk_watch: DiskWatch,
 }
 
 /// The wall clock's time, and how long ago `began` was.
@@ -99,7 +99,7 @@ impl Driver {
         while let Some(order) = orders.recv().await {
             match order {
                 Order::Unlock(vault, done) => {
-                    if self.serve(*vault, done, &mut orders).await.is_err() {
+                    if self.run_engine(*vault, done, &mut orders).await.is_err() {
                         break;
                     }
                 }
@@ -111,11 +111,11 @@ impl Driver {
         }
 
         self.markets.shut_down();
-        browser::stopped();
+        browser::notify_stopped();
     }
 
     /// Runs one engine until it is locked. `done` is answered as soon as it runs.
-    async fn serve(
+    async fn run_engine(
         &mut self,
         vault: Vault,
         done: Reply<()>,
@@ -136,28 +136,28 @@ impl Driver {
             };
 
         let (courier, courier_orders) = mpsc::unbounded_channel();
-        let (event_sender, mut events) = mpsc::channel(EVENTS_WAITING);
+        let (event_sender, mut events) = mpsc::channel(PENDING_EVENTS_MAX);
         let serving = courier::serve(BROWSER, self.markets.clone(), courier_orders, event_sender);
         BROWSER.spawn(Box::pin(serving));
 
         let inbox = VecDeque::from([Event::Listening {
             addresses: Vec::new(),
         }]);
-        let storage = DiskWatch::new(browser::space);
-        let mut running = Running {
+        let storage = DiskWatch::new(browser::storage_space);
+        let mut running = RunningEngine {
             driver: self,
             engine,
             courier,
             tickets: HashMap::new(),
             next_ticket: 0,
             inbox,
-            storage,
+            disk_watch: storage,
         };
-        running.finish(alone(first)).await?;
+        running.commit_and_perform(batch_of_one(first)).await?;
         let _ = done.send(Ok(()));
-        running.driver.event_buffer.changes.wake_own();
+        running.driver.event_buffer.changes.wake_own_data();
 
-        let lock_reply = running.until_locked(orders, &mut events).await?;
+        let lock_reply = running.run_until_locked(orders, &mut events).await?;
         for (_, reply) in running.tickets.drain() {
             let _ = reply.send(Err(Refusal::Locked {}.into()));
         }
@@ -165,22 +165,22 @@ impl Driver {
 
         // The recent events name fields and peers, which a locked node must not reveal.
         self.event_buffer.clear();
-        self.event_buffer.changes.forget_records();
+        self.event_buffer.changes.clear_record_changes();
         let _ = lock_reply.send(Ok(()));
         Ok(())
     }
 }
 
-fn alone(step: Step) -> Uncommitted {
+fn batch_of_one(step: Step) -> Uncommitted {
     let mut steps = Uncommitted::default();
     steps.add(step);
     steps
 }
 
-impl Running<'_> {
+impl RunningEngine<'_> {
     /// Serves orders and the courier's events until an order to lock. Returns the channel on which
     /// its caller waits.
-    async fn until_locked(
+    async fn run_until_locked(
         &mut self,
         orders: &mut mpsc::Receiver<Order>,
         events: &mut mpsc::Receiver<Event>,
@@ -210,14 +210,14 @@ impl Running<'_> {
             };
 
             let waiting_events = std::iter::from_fn(|| events.try_recv().ok());
-            self.inbox.extend(waiting_events.take(EVENTS_WAITING));
+            self.inbox.extend(waiting_events.take(PENDING_EVENTS_MAX));
 
             match order {
                 None => {}
                 Some(Order::Command(command, reply)) => self.enqueue_command(command, reply),
                 Some(Order::Unlock(_, done)) => drop(done.send(Ok(()))),
                 Some(Order::RemovePassphrase(done)) => {
-                    protect(self.engine.person().vault_mut(), None, &mut rng());
+                    set_passphrase(self.engine.person().vault_mut(), None, &mut rng());
                     self.driver
                         .home
                         .replace_vault(self.engine.person().vault_mut())
@@ -225,7 +225,7 @@ impl Running<'_> {
                     let _ = done.send(Ok(()));
                 }
                 Some(Order::Wake) => {
-                    self.tell(courier::Order::NetworkChanged);
+                    self.send_to_courier(courier::Order::NetworkChanged);
                     self.inbox.push_back(Event::NetworkChanged);
                 }
                 Some(Order::Lock(done)) => {
@@ -250,15 +250,15 @@ impl Running<'_> {
     /// Runs batches until the inbox is empty.
     async fn drain_inbox(&mut self) -> StoreResult<()> {
         while !self.inbox.is_empty() {
-            self.turn().await?;
+            self.run_batch().await?;
         }
         Ok(())
     }
 
     /// Runs one batch of the inbox.
-    async fn turn(&mut self) -> StoreResult<()> {
+    async fn run_batch(&mut self) -> StoreResult<()> {
         // The engine must know of a shortage before it takes anything from a peer.
-        for event in self.storage.news() {
+        for event in self.disk_watch.poll() {
             self.inbox.push_front(event);
         }
 
@@ -275,11 +275,11 @@ impl Running<'_> {
             )?;
             steps.add(step);
         }
-        self.finish(steps).await
+        self.commit_and_perform(steps).await
     }
 
     /// Commits a batch, and then performs its effects.
-    async fn finish(&mut self, steps: Uncommitted) -> StoreResult<()> {
+    async fn commit_and_perform(&mut self, steps: Uncommitted) -> StoreResult<()> {
         let Driver {
             store,
             event_buffer,
@@ -330,9 +330,9 @@ impl Running<'_> {
                     let _ = reply.send(outcome.map_err(Failure::from));
                 }
             }
-            Effect::Happened(event) => {
+            Effect::Notify(event) => {
                 event_buffer.push([event]);
-                browser::news();
+                browser::notify_changes();
             }
             Effect::Send {
                 outbound_id,
@@ -359,16 +359,16 @@ impl Running<'_> {
             Effect::Dial { outbound_id, .. } => {
                 self.inbox.push_back(Event::DialFailed { outbound_id })
             }
-            Effect::Market(Errand::Dial {
+            Effect::Market(MarketAction::Dial {
                 outbound_id, boxes, ..
             }) => {
-                self.tell(courier::Order::Errand(Errand::Dial {
+                self.send_to_courier(courier::Order::Errand(MarketAction::Dial {
                     outbound_id,
                     addresses: Vec::new(),
                     boxes,
                 }));
             }
-            Effect::Market(errand) => self.tell(courier::Order::Errand(errand)),
+            Effect::Market(errand) => self.send_to_courier(courier::Order::Errand(errand)),
             Effect::Publish { .. } | Effect::Subscribe { .. } => {}
             Effect::ReplaceVault => {
                 home.replace_vault(self.engine.person().vault_mut()).await?;
@@ -378,14 +378,14 @@ impl Running<'_> {
         Ok(())
     }
 
-    fn tell(&self, order: courier::Order) {
+    fn send_to_courier(&self, order: courier::Order) {
         // The courier ends only after this sender is dropped.
         let _ = self.courier.send(order);
     }
 }
 
 /// The failure for a caller whose order the driver dropped as it ended.
-pub fn ended() -> Failure {
+pub fn outcome_unknown() -> Failure {
     NodeRefusal::OutcomeUnknown {
         cause: "other".to_owned(),
     }

@@ -22,8 +22,8 @@ use zeroize::Zeroizing;
 
 use crate::browser;
 
-const SETTINGS: [u8; 2] = [RESERVED_TABLE, b's'];
-const VAULT: [u8; 2] = [RESERVED_TABLE, b'v'];
+const SETTINGS_KEY: [u8; 2] = [RESERVED_TABLE, b's'];
+const VAULT_KEY: [u8; 2] = [RESERVED_TABLE, b'v'];
 /// The layout of these two rows. An app that finds a later one leaves the home alone.
 const FORMAT: u64 = 1;
 
@@ -53,9 +53,9 @@ impl Settings {
         }
     }
 
-    fn put(&self, batch: &mut Batch) {
+    fn write_to(&self, batch: &mut Batch) {
         batch.put(
-            SETTINGS.to_vec(),
+            SETTINGS_KEY.to_vec(),
             serde_json::to_vec(self).expect("it is plain data"),
         );
     }
@@ -70,14 +70,14 @@ pub struct Home {
 
 impl Home {
     /// Reads all that is stored. Returns `None` if that is nothing.
-    pub fn read(rows: impl Iterator<Item = Row>) -> Result<Option<(Self, MemoryStore)>, Failure> {
+    pub fn load(rows: impl Iterator<Item = Row>) -> Result<Option<(Self, MemoryStore)>, Failure> {
         let mut batch = Batch::new();
         let mut settings = None;
         let mut vault = None;
         for (key, value) in rows {
             match key.first() {
-                _ if key == SETTINGS => settings = Some(value),
-                _ if key == VAULT => vault = Some(Zeroizing::new(value)),
+                _ if key == SETTINGS_KEY => settings = Some(value),
+                _ if key == VAULT_KEY => vault = Some(Zeroizing::new(value)),
                 Some(&RESERVED_TABLE) => {}
                 _ => batch.put(key, value),
             }
@@ -103,7 +103,7 @@ impl Home {
         let vault = vault.ok_or(NodeRefusal::VaultDamaged {})?;
         let mut store = MemoryStore::new();
         store.commit(&batch)?;
-        Ok(Some((Self::of(settings, vault), store)))
+        Ok(Some((Self::new(settings, vault), store)))
     }
 
     /// Stores a new home with these rows.
@@ -116,14 +116,14 @@ impl Home {
         for (key, value) in store.scan(&[], None, usize::MAX)? {
             batch.put(key, value);
         }
-        settings.put(&mut batch);
-        batch.put(VAULT.to_vec(), vault.to_vec());
+        settings.write_to(&mut batch);
+        batch.put(VAULT_KEY.to_vec(), vault.to_vec());
 
         browser::commit(&batch).await?;
-        Ok(Self::of(settings, vault))
+        Ok(Self::new(settings, vault))
     }
 
-    fn of(settings: Settings, vault: Zeroizing<Vec<u8>>) -> Self {
+    fn new(settings: Settings, vault: Zeroizing<Vec<u8>>) -> Self {
         Self {
             settings: Arc::new(Mutex::new(settings)),
             vault: Arc::new(Mutex::new(vault)),
@@ -135,19 +135,19 @@ impl Home {
     }
 
     /// Changes the settings at once. The future ends when they are durable.
-    pub fn change(
+    pub fn change_settings(
         &self,
         change: impl FnOnce(&mut Settings),
     ) -> BoxFuture<'static, Result<(), StoreFault>> {
         let mut settings = locked(&self.settings);
         let mut batch = Batch::new();
         change(&mut settings);
-        settings.put(&mut batch);
+        settings.write_to(&mut batch);
         browser::commit(&batch)
     }
 
     /// Parses the stored vault, which is still locked.
-    pub fn vault(&self) -> Result<LockedVault, Failure> {
+    pub fn locked_vault(&self) -> Result<LockedVault, Failure> {
         vault::read(&locked(&self.vault))
     }
 
@@ -155,7 +155,7 @@ impl Home {
     pub async fn replace_vault(&self, vault: &Vault) -> Result<(), StoreFault> {
         let bytes = vault.to_bytes(&mut rng());
         let mut batch = Batch::new();
-        batch.put(VAULT.to_vec(), bytes.to_vec());
+        batch.put(VAULT_KEY.to_vec(), bytes.to_vec());
 
         browser::commit(&batch).await?;
         *locked(&self.vault) = bytes;

@@ -11,12 +11,12 @@ use allod_app::{market_backup, server::Api};
 use allod_client::Client;
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    kind::KindWord,
+    kind::ConfiguredKind,
     memory_store::MemoryStore,
-    own_name::node_id,
-    restore::Opened,
+    own_name::generate_node_id,
+    restore::UnlockedBackup,
     system::{BoxFuture, Instant, locked},
-    vault::{Key, protect},
+    vault::{VaultSecret, set_passphrase},
 };
 use allod_crypto::{Protection, ProtectionKind, Vault};
 use allod_formats::time_text;
@@ -45,15 +45,15 @@ static API: OnceLock<Api> = OnceLock::new();
 struct App {
     session: Mutex<Session>,
     /// Held while a home is made, so that a second tap makes no second one.
-    making: tokio::sync::Mutex<()>,
+    creation_lock: tokio::sync::Mutex<()>,
 }
 
 struct Session {
     lang: Lang,
     /// The message that the next screen shows.
-    said: Option<Markup>,
+    pending_message: Option<Markup>,
     /// The last tap, by the wall clock, since the other one stops while a phone sleeps.
-    tapped: Timestamp,
+    last_tap: Timestamp,
     is_asleep: bool,
 }
 
@@ -62,7 +62,7 @@ struct Session {
 /// # Errors
 /// The sentence that says why the home can't be opened.
 pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router, String> {
-    let stored = Home::read(rows);
+    let stored = Home::load(rows);
     let chosen_lang = match &stored {
         Ok(Some((home, _))) => Some(home.settings().lang),
         _ => None,
@@ -78,33 +78,37 @@ pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router
     let app = App {
         session: Mutex::new(Session {
             lang,
-            said: None,
-            tapped: time_text::now(),
+            pending_message: None,
+            last_tap: time_text::now(),
             is_asleep: false,
         }),
-        making: Default::default(),
+        creation_lock: Default::default(),
     };
-    let page = PAGE.get_or_init(|| Page::new(Client::inside(BROWSER), Box::new(app), &Phone));
+    let page = PAGE.get_or_init(|| Page::new(Client::detached(BROWSER), Box::new(app), &Phone));
 
     if let Some((home, store)) = stored.map_err(explain)? {
-        let locked_vault = home.vault().map_err(explain)?;
+        let locked_vault = home.locked_vault().map_err(explain)?;
         let vault = if locked_vault.protection() == ProtectionKind::None {
             Some(
-                Key::None
-                    .open(&locked_vault)
+                VaultSecret::None
+                    .unlock(&locked_vault)
                     .map(Box::new)
                     .map_err(explain)?,
             )
         } else {
             None
         };
-        start(home, store, vault).await.map_err(explain)?;
+        start_node(home, store, vault).await.map_err(explain)?;
     }
     Ok(page.router())
 }
 
 /// Starts the node of a home, and unlocks it if its vault is open.
-async fn start(home: Home, store: MemoryStore, vault: Option<Box<Vault>>) -> Result<(), Failure> {
+async fn start_node(
+    home: Home,
+    store: MemoryStore,
+    vault: Option<Box<Vault>>,
+) -> Result<(), Failure> {
     let page = PAGE.get().expect("`serve` makes the page first");
     let (node, api) = node::start(home, store, page);
     API.get_or_init(|| api);
@@ -124,13 +128,13 @@ pub fn check_backup() {
 
 impl App {
     /// Stores a home and starts it, unless there is one already.
-    async fn make(
+    async fn create_and_start(
         &self,
         settings: Settings,
         mut vault: Box<Vault>,
         store: MemoryStore,
     ) -> Result<(), Failure> {
-        let _guard = self.making.lock().await;
+        let _guard = self.creation_lock.lock().await;
         if !self.is_first_visit() {
             return Err(NodeRefusal::HomeExists {
                 home: self.browser().host,
@@ -141,7 +145,7 @@ impl App {
         vault.set_store_created();
         let bytes = vault.to_bytes(&mut rng());
         let home = Home::create(settings, bytes, &store).await?;
-        start(home, store, Some(vault)).await
+        start_node(home, store, Some(vault)).await
     }
 }
 
@@ -156,7 +160,7 @@ impl Host for App {
             // The commit starts at once, and the shell reports if it fails.
             drop(
                 node.home
-                    .change(|settings| lang.as_str().clone_into(&mut settings.lang)),
+                    .change_settings(|settings| lang.as_str().clone_into(&mut settings.lang)),
             );
         }
     }
@@ -166,18 +170,18 @@ impl Host for App {
         let now = time_text::now();
 
         // A clock that is set back must not wake a session.
-        let is_idle = now.since(session.tapped).max(session.tapped.since(now)) > IDLE_MAX;
+        let is_idle = now.since(session.last_tap).max(session.last_tap.since(now)) > IDLE_MAX;
         session.is_asleep = (session.is_asleep || is_idle) && self.is_protected();
 
         let is_asleep = session.is_asleep;
         let is_tap = !is_refresh && !is_asleep;
         if is_tap {
-            session.tapped = now;
+            session.last_tap = now;
         }
 
         Some(Visit {
             token: String::new(),
-            said: session.said.take_if(|_| is_tap),
+            said: session.pending_message.take_if(|_| is_tap),
             is_asleep,
         })
     }
@@ -187,17 +191,17 @@ impl Host for App {
     }
 
     fn say_next(&self, _: &HeaderMap, said: Markup) {
-        locked(&self.session).said = Some(said);
+        locked(&self.session).pending_message = Some(said);
     }
 
     fn wake(&self, _: &HeaderMap) {
         let mut session = locked(&self.session);
-        session.tapped = time_text::now();
+        session.last_tap = time_text::now();
         session.is_asleep = false;
     }
 
     fn forget(&self) {
-        locked(&self.session).said = None;
+        locked(&self.session).pending_message = None;
     }
 
     fn is_first_visit(&self) -> bool {
@@ -208,7 +212,7 @@ impl Host for App {
         let Some(node) = node::running() else {
             return false;
         };
-        match node.home.vault() {
+        match node.home.locked_vault() {
             Ok(vault) => vault.protection() != ProtectionKind::None,
             Err(_) => true,
         }
@@ -246,28 +250,37 @@ impl PhoneHost for App {
     }
 
     fn create(&self, name: String) -> BoxFuture<'_, Result<(), Failure>> {
-        let settings = Settings::new(node_id(&mut rng()), name, self.lang().as_str(), None);
+        let settings = Settings::new(
+            generate_node_id(&mut rng()),
+            name,
+            self.lang().as_str(),
+            None,
+        );
         let (vault, _) = Vault::create(Protection::None, &mut rng());
-        Box::pin(self.make(settings, Box::new(vault), MemoryStore::new()))
+        Box::pin(self.create_and_start(settings, Box::new(vault), MemoryStore::new()))
     }
 
-    fn restore(&self, mut backup: Opened<Cursor<Bytes>>) -> BoxFuture<'_, Result<(), Failure>> {
+    fn restore(
+        &self,
+        mut backup: UnlockedBackup<Cursor<Bytes>>,
+    ) -> BoxFuture<'_, Result<(), Failure>> {
         Box::pin(async move {
-            if backup.about.kind != KindWord::Person {
+            if backup.about.kind != ConfiguredKind::Person {
                 return Err(NodeRefusal::CompanyOnPhone {}.into());
             }
 
             let mut store = MemoryStore::new();
-            backup.fill(&mut store, || driver::now(Instant::now()), &mut rng())?;
-            protect(&mut backup.vault, None, &mut rng());
+            backup.restore_into(&mut store, || driver::now(Instant::now()), &mut rng())?;
+            set_passphrase(&mut backup.vault, None, &mut rng());
 
             let settings = Settings::new(
-                backup.about.node,
+                backup.about.node_id,
                 backup.about.name,
                 self.lang().as_str(),
-                Some(backup.about.at),
+                Some(backup.about.created_at),
             );
-            self.make(settings, Box::new(backup.vault), store).await
+            self.create_and_start(settings, Box::new(backup.vault), store)
+                .await
         })
     }
 
@@ -294,7 +307,7 @@ impl PhoneHost for App {
         Box::pin(async {
             let node = node::running().ok_or(NodeRefusal::Stopping {})?;
             node.home
-                .change(|settings| settings.has_words = true)
+                .change_settings(|settings| settings.has_words = true)
                 .await?;
             Ok(())
         })

@@ -12,28 +12,28 @@ use allod_app::{
     devices, domain,
     market_backup::{self, snapshot},
     pairing::{retrying, routes::LastViews},
-    server::{Api, ApiError, Hooks, Host, Reply, Routes, input, internal, shown},
+    server::{Api, ApiError, Hooks, Host, Reply, Routes, input, internal_failure, path_excerpt},
 };
 use allod_client::Direct;
 use allod_core::{
-    backup::About,
+    backup::BackupMetadata,
     doctor::Check,
     event_buffer::EventBuffer,
     failure::{Failure, NodeRefusal},
-    kind::KindWord,
+    kind::ConfiguredKind,
     lease::Lease,
     limits::ORDERS_MAX,
-    market::clients::Clients,
+    market::client_pool::ClientPool,
     memory_store::MemoryStore,
     system::{BoxFuture, Environment, Instant, System},
-    vault::Key,
+    vault::VaultSecret,
 };
 use allod_crypto::Vault;
 use allod_page::framework::{Page, letters};
 use allod_protocol::{
     model::{refusal::Code, time::Now},
     operations::view,
-    peer::{markets::Markets, platform::Platform},
+    peer::{markets::ManageMarkets, platform::Platform},
     step::command::{self, Answer, AnyCommand, AnyOutput, NodeKind},
 };
 use axum::{
@@ -87,7 +87,7 @@ pub fn wake() {
 /// Starts the node of a home, still locked, and connects the page with it.
 pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api) {
     let event_buffer = Arc::new(EventBuffer::new(letters()));
-    let markets = Clients::new(BROWSER, Lease::default());
+    let markets = ClientPool::new(BROWSER, Lease::default());
     let (orders, order_receiver) = mpsc::channel(ORDERS_MAX);
     let began = Instant::now();
     let settings = home.settings();
@@ -113,8 +113,8 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
     let api = Api::new(Host {
         system: node.clone(),
         platform: Platform::Phone,
-        kind: KindWord::Person,
-        about: About::new(settings.node, settings.name.clone(), KindWord::Person),
+        kind: ConfiguredKind::Person,
+        about: BackupMetadata::new(settings.node, settings.name.clone(), ConfiguredKind::Person),
         name: settings.name,
         home: Default::default(),
         shard: None,
@@ -130,30 +130,33 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
         [status, lock, unlock, change_passphrase, examine, backup]
     );
     let Routes { router, entries } = Routes::from([allod_app::routes(), node_routes]);
-    let no_route =
-        |uri: Uri| async move { ApiError::from(NodeRefusal::NoRoute { path: shown(&uri) }) };
-    let router = input::enforced(router, &entries)
+    let no_route = |uri: Uri| async move {
+        ApiError::from(NodeRefusal::NoRoute {
+            path: path_excerpt(&uri),
+        })
+    };
+    let router = input::reject_unknown_parameters(router, &entries)
         .fallback(no_route)
         .with_state(api.clone());
-    let answer = move |request| answer(router.clone(), request).boxed();
+    let answer = move |request| handle_request(router.clone(), request).boxed();
     page.client()
         .attach(Direct::new(BROWSER, api.stopping(), answer));
 
-    spawn_local(domain::check::keep_checking(api.clone()));
-    spawn_local(retrying::keep_trying(api.clone()));
-    spawn_local(devices::keep_up(api.clone()));
-    spawn_local(market_backup::keep_renewing(api.clone()));
+    spawn_local(domain::check::check_domains_forever(api.clone()));
+    spawn_local(retrying::retry_forever(api.clone()));
+    spawn_local(devices::sync_devices_forever(api.clone()));
+    spawn_local(market_backup::renew_forever(api.clone()));
     (node, api)
 }
 
 /// Reads the whole body, as handlers expect of their server. The page has limited its size.
-async fn answer(router: Router, request: Request) -> Response {
+async fn handle_request(router: Router, request: Request) -> Response {
     let (mut head, body) = request.into_parts();
     let Ok(body) = to_bytes(body, usize::MAX).await else {
-        return ApiError::from(internal("body")).into_response();
+        return ApiError::from(internal_failure("body")).into_response();
     };
     head.extensions
-        .insert(input::Whole(Arc::new(Vec::from(body).into())));
+        .insert(input::BufferedBody(Arc::new(Vec::from(body).into())));
     router
         .oneshot(Request::from_parts(head, Body::empty()))
         .await
@@ -163,33 +166,33 @@ async fn answer(router: Router, request: Request) -> Response {
 impl Node {
     /// Starts the engine with this open vault, unless it runs.
     pub async fn unlock(&self, vault: Box<Vault>) -> Reply<()> {
-        self.order(|done| Order::Unlock(vault, done)).await
+        self.request(|done| Order::Unlock(vault, done)).await
     }
 
     /// Sends an order to the driver, and waits for its reply.
-    async fn order<T>(&self, order: impl FnOnce(driver::Reply<T>) -> Order) -> Reply<T> {
+    async fn request<T>(&self, order: impl FnOnce(driver::Reply<T>) -> Order) -> Reply<T> {
         let (reply, answer) = oneshot::channel();
         self.orders
             .send(order(reply))
             .await
             .map_err(|_| NodeRefusal::Stopping {})?;
-        answer.await.map_err(|_| driver::ended())?
+        answer.await.map_err(|_| driver::outcome_unknown())?
     }
 
     /// Opens the stored vault with the 24 words, or else with the passphrase.
-    fn open(&self, passphrase: Option<Secret>, phrase: Option<Secret>) -> Reply<Box<Vault>> {
+    fn open_vault(&self, passphrase: Option<Secret>, phrase: Option<Secret>) -> Reply<Box<Vault>> {
         let key = match (passphrase, phrase) {
-            (_, Some(phrase)) => Key::Phrase(phrase.wiped()),
-            (Some(passphrase), None) => Key::Passphrase(passphrase.wiped()),
-            (None, None) => Key::None,
+            (_, Some(phrase)) => VaultSecret::Phrase(phrase.into_zeroizing()),
+            (Some(passphrase), None) => VaultSecret::Passphrase(passphrase.into_zeroizing()),
+            (None, None) => VaultSecret::None,
         };
-        key.open(&self.home.vault()?).map(Box::new)
+        key.unlock(&self.home.locked_vault()?).map(Box::new)
     }
 }
 
 impl System for Node {
     fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
-        Box::pin(self.order(|reply| Order::Command(command, reply)))
+        Box::pin(self.request(|reply| Order::Command(command, reply)))
     }
 
     fn read_erased(
@@ -224,7 +227,7 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
         Err(failure) if failure.code == Code::Locked => return Ok(sealed),
         counts => counts?,
     };
-    let has_market = !api.output(Markets::List).await?.is_empty();
+    let has_market = !api.output(ManageMarkets::List).await?.is_empty();
     let reach = if has_market {
         NodeReach::Market
     } else {
@@ -251,9 +254,9 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
 }
 
 async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
-    node().order(Order::Lock).await?;
-    api.kept::<LastViews>().clear();
-    allod_app::books::forget(&api).await;
+    node().request(Order::Lock).await?;
+    api.state::<LastViews>().clear();
+    allod_app::books::wipe(&api).await;
     node().page.forget().await;
     Ok(VaultJson {
         vault: VaultState::Sealed.into(),
@@ -261,7 +264,7 @@ async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
 }
 
 async fn unlock(api: Api, request: Unlock) -> Reply<VaultJson> {
-    let vault = node().open(request.passphrase, request.phrase)?;
+    let vault = node().open_vault(request.passphrase, request.phrase)?;
     node().unlock(vault).await?;
     retrying::wake(&api);
     Ok(VaultJson {
@@ -277,8 +280,8 @@ async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<Protectio
     }
 
     // Opening the vault checks the old passphrase.
-    drop(node().open(request.old, request.phrase)?);
-    node().order(Order::RemovePassphrase).await?;
+    drop(node().open_vault(request.old, request.phrase)?);
+    node().request(Order::RemovePassphrase).await?;
     Ok(ProtectionJson {
         protection: "none".to_owned(),
     })
@@ -287,15 +290,15 @@ async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<Protectio
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let verified = api.output(view::Verify { peer: None }).await?;
     let gaps: Vec<_> = verified.gaps.iter().map(|(id, _)| *id).collect();
-    let check = Check::of_logs(verified.entries, &gaps);
+    let check = Check::from_log_verification(verified.entries, &gaps);
     Ok(allod_messages::doctor::report([check]))
 }
 
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
-    let backup = snapshot::whole(&api).await?;
+    let backup = snapshot::make_full(&api).await?;
     node()
         .home
-        .change(|settings| settings.copied = Some(api.now()))
+        .change_settings(|settings| settings.copied = Some(api.now()))
         .await?;
     Ok(backup.into_response())
 }

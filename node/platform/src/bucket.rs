@@ -4,7 +4,7 @@ use web_time::Instant;
 
 /// How many tokens a bucket holds, and how fast they come back.
 #[derive(Clone, Copy, Debug)]
-pub struct Pace {
+pub struct Rate {
     /// The tokens in a full bucket.
     pub burst: u32,
     /// The tokens that are added each second.
@@ -14,40 +14,40 @@ pub struct Pace {
 /// A token bucket. It has no timer, and refills whenever it is used.
 #[derive(Debug)]
 pub struct Bucket {
-    pace: Pace,
+    rate: Rate,
     tokens: f64,
-    asked: Instant,
-    overdrawn: u32,
+    refilled_at: Instant,
+    refusals: u32,
 }
 
 impl Bucket {
     /// A bucket with all its tokens.
     #[must_use]
-    pub fn full(rate: Pace, now: Instant) -> Self {
+    pub fn full(rate: Rate, now: Instant) -> Self {
         Self {
-            pace: rate,
+            rate,
             tokens: rate.burst.into(),
-            asked: now,
-            overdrawn: 0,
+            refilled_at: now,
+            refusals: 0,
         }
     }
 
     fn refill(&mut self, now: Instant) {
-        let elapsed = now.saturating_duration_since(self.asked);
-        self.asked = self.asked.max(now);
-        let burst = f64::from(self.pace.burst);
-        let added = elapsed.as_secs_f64() * f64::from(self.pace.per_second);
+        let elapsed = now.saturating_duration_since(self.refilled_at);
+        self.refilled_at = self.refilled_at.max(now);
+        let burst = f64::from(self.rate.burst);
+        let added = elapsed.as_secs_f64() * f64::from(self.rate.per_second);
         self.tokens = (self.tokens + added).min(burst);
         if self.tokens >= burst {
-            self.overdrawn = 0;
+            self.refusals = 0;
         }
     }
 
     /// Takes a token. If there is none, it counts the refusal.
-    pub fn take(&mut self, now: Instant) -> bool {
+    pub fn try_take(&mut self, now: Instant) -> bool {
         self.refill(now);
         if self.tokens < 1.0 {
-            self.overdrawn = self.overdrawn.saturating_add(1);
+            self.refusals = self.refusals.saturating_add(1);
             return false;
         }
         self.tokens -= 1.0;
@@ -55,30 +55,30 @@ impl Bucket {
     }
 
     /// The number of refusals since the bucket was last full.
-    pub const fn overdrawn(&self) -> u32 {
-        self.overdrawn
+    pub const fn refusals(&self) -> u32 {
+        self.refusals
     }
 
     /// Puts one token back.
     pub fn refund(&mut self) {
-        self.tokens = (self.tokens + 1.0).min(f64::from(self.pace.burst));
+        self.tokens = (self.tokens + 1.0).min(f64::from(self.rate.burst));
     }
 
     /// Takes tokens even if that leaves a debt. The debt never exceeds one penalty.
-    pub fn fine(&mut self, tokens: u32, now: Instant) {
+    pub fn penalize(&mut self, tokens: u32, now: Instant) {
         self.refill(now);
         let tokens = f64::from(tokens);
         self.tokens = (self.tokens - tokens).max(1.0 - tokens);
     }
 
     /// How many tokens are missing from a full bucket.
-    pub fn lacks(&mut self, now: Instant) -> f64 {
+    pub fn missing_tokens(&mut self, now: Instant) -> f64 {
         self.refill(now);
-        f64::from(self.pace.burst) - self.tokens
+        f64::from(self.rate.burst) - self.tokens
     }
 
     pub fn is_full(&mut self, now: Instant) -> bool {
-        self.lacks(now) <= 0.0
+        self.missing_tokens(now) <= 0.0
     }
 
     /// The tokens at the last refill.
@@ -87,8 +87,8 @@ impl Bucket {
     }
 
     /// Resets the count of refusals.
-    pub fn forgive(&mut self) {
-        self.overdrawn = 0;
+    pub fn reset_refusals(&mut self) {
+        self.refusals = 0;
     }
 }
 
@@ -102,30 +102,33 @@ mod tests {
     fn a_burst_is_served_the_next_is_refused_and_time_refills_it() {
         let start = Instant::now();
         let mut bucket = Bucket::full(
-            Pace {
+            Rate {
                 burst: 3,
                 per_second: 2,
             },
             start,
         );
         assert_eq!(
-            [(); 5].map(|()| bucket.take(start)),
+            [(); 5].map(|()| bucket.try_take(start)),
             [true, true, true, false, false]
         );
-        assert_eq!(bucket.overdrawn(), 2);
+        assert_eq!(bucket.refusals(), 2);
 
         let later = start + Duration::from_millis(1100);
-        assert_eq!([(); 3].map(|()| bucket.take(later)), [true, true, false]);
-        assert_eq!(bucket.overdrawn(), 3);
+        assert_eq!(
+            [(); 3].map(|()| bucket.try_take(later)),
+            [true, true, false]
+        );
+        assert_eq!(bucket.refusals(), 3);
 
         let much_later = start + Duration::from_secs(3600);
         assert_eq!(
-            [(); 4].map(|()| bucket.take(much_later)),
+            [(); 4].map(|()| bucket.try_take(much_later)),
             [true, true, true, false],
             "never more than a burst"
         );
         assert_eq!(
-            bucket.overdrawn(),
+            bucket.refusals(),
             1,
             "a bucket that was full again has a clean record"
         );
@@ -135,13 +138,13 @@ mod tests {
     fn a_clock_that_steps_back_mints_nothing() {
         let start = Instant::now() + Duration::from_secs(10);
         let mut bucket = Bucket::full(
-            Pace {
+            Rate {
                 burst: 1,
                 per_second: 1000,
             },
             start,
         );
-        assert!(bucket.take(start));
-        assert!(!bucket.take(start - Duration::from_secs(5)));
+        assert!(bucket.try_take(start));
+        assert!(!bucket.try_take(start - Duration::from_secs(5)));
     }
 }

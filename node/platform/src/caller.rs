@@ -36,7 +36,7 @@ pub async fn is_owner(stream: &TcpStream) -> bool {
 ///
 /// # Errors
 /// If there is no loopback connection to test it with.
-pub fn can_be_named() -> io::Result<bool> {
+pub fn can_identify_callers() -> io::Result<bool> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     let call = std::net::TcpStream::connect(listener.local_addr()?)?;
     Ok(system::is_owner(call.local_addr()?, call.peer_addr()?))
@@ -58,7 +58,7 @@ mod tests {
 
     #[test]
     fn our_own_call_is_let_in_and_one_that_the_system_does_not_know_is_not() {
-        assert!(can_be_named().unwrap());
+        assert!(can_identify_callers().unwrap());
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
         assert!(!system::is_owner(
             (Ipv4Addr::LOCALHOST, 9).into(),

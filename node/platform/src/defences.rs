@@ -28,7 +28,7 @@ pub enum Gap {
 
 /// Makes a connection and starts a reader, and returns what they showed. It blocks.
 #[must_use]
-pub fn gaps() -> Vec<Gap> {
+pub fn find_gaps() -> Vec<Gap> {
     const OF_READER: [Gap; 5] = [
         Gap::ReaderReads,
         Gap::ReaderWrites,
@@ -36,11 +36,11 @@ pub fn gaps() -> Vec<Gap> {
         Gap::ReaderStarts,
         Gap::ReaderGrows,
     ];
-    let escapes = sandbox::escapes();
+    let escapes = sandbox::probe_escapes();
     let mut gaps = Vec::new();
 
     // Without a loopback interface nobody can call the page.
-    if matches!(caller::can_be_named(), Ok(false)) {
+    if matches!(caller::can_identify_callers(), Ok(false)) {
         gaps.push(Gap::CallerUnknown);
     }
 

@@ -37,12 +37,12 @@ pub fn language() -> Option<String> {
 /// Opens a one-time link in a browser. Returns whether one was started.
 #[must_use]
 pub fn browse(link: &str) -> bool {
-    system::browse(&without_name(link))
+    system::browse(&strip_secret_name(link))
 }
 
 /// Removes the page's secret name from a one-time link, since other users can read a browser's
 /// command line. A redirect restores it.
-fn without_name(link: &str) -> String {
+fn strip_secret_name(link: &str) -> String {
     match link.split_once('.') {
         Some((_, rest)) => format!("http://{rest}"),
         None => link.to_owned(),

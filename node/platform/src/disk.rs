@@ -16,7 +16,7 @@ pub use self::system::is_allocated;
 
 /// Whether two directories are on the same disk.
 #[must_use]
-pub fn is_same(one: &Path, other: &Path) -> bool {
+pub fn is_same_disk(one: &Path, other: &Path) -> bool {
     system::device_id(one) == system::device_id(other)
 }
 
@@ -36,6 +36,6 @@ mod tests {
         assert!(
             free_and_whole_bytes(dir.path()).is_some_and(|(free, whole)| 0 < free && free < whole)
         );
-        assert!(is_same(dir.path(), &std::env::temp_dir()));
+        assert!(is_same_disk(dir.path(), &std::env::temp_dir()));
     }
 }

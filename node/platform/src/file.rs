@@ -43,14 +43,14 @@ pub fn private() -> OpenOptions {
 /// Whether an absolute path names one of this process's open files, which the next process will not
 /// find there.
 #[must_use]
-pub fn is_of_this_process(path: &Path) -> bool {
+pub fn is_process_local(path: &Path) -> bool {
     ["/dev/fd", "/dev/stdin", "/proc"]
         .iter()
         .any(|prefix| path.starts_with(prefix))
 }
 
 /// Opens a file as [`private`] does, but follows no link and waits for no pipe.
-pub fn open_unfollowed(path: &Path) -> io::Result<File> {
+pub fn open_without_following(path: &Path) -> io::Result<File> {
     system::set_no_follow(&mut private()).open(path)
 }
 
@@ -86,13 +86,13 @@ pub fn others_can_read(path: &Path) -> bool {
 
 /// The command line that makes a file or a directory private to its owner.
 #[must_use]
-pub fn command_to_hide(path: &Path) -> String {
-    system::command_to_hide(&crate::shell::quoted(&shown(path)), path.is_dir())
+pub fn command_to_make_private(path: &Path) -> String {
+    system::command_to_hide(&crate::shell::quoted(&display_path(path)), path.is_dir())
 }
 
 /// A path as text for a person.
 #[must_use]
-pub fn shown(path: &Path) -> String {
+pub fn display_path(path: &Path) -> String {
     path.display().to_string()
 }
 
@@ -104,11 +104,11 @@ pub fn canonical(path: &Path) -> io::Result<PathBuf> {
 /// The text of a file that holds a secret, or `None` if it is not text. On Windows it may be UTF-16
 /// or begin with a byte order mark, as PowerShell and Notepad write it.
 #[must_use]
-pub fn secret_text(bytes: &[u8]) -> Option<Zeroizing<String>> {
-    decoded(bytes, cfg!(windows))
+pub fn decode_secret(bytes: &[u8]) -> Option<Zeroizing<String>> {
+    decode_text(bytes, cfg!(windows))
 }
 
-fn decoded(bytes: &[u8], honours_bom: bool) -> Option<Zeroizing<String>> {
+fn decode_text(bytes: &[u8], honours_bom: bool) -> Option<Zeroizing<String>> {
     // The text never grows beyond this, since reallocating would leave a copy behind.
     let mut text = Zeroizing::new(String::with_capacity(2 * bytes.len()));
     match bytes {
@@ -127,7 +127,7 @@ fn decoded(bytes: &[u8], honours_bom: bool) -> Option<Zeroizing<String>> {
 
 /// The time of the last change, as seconds and nanoseconds since 1970, or 0 if it is earlier.
 #[must_use]
-pub fn modified(metadata: &Metadata) -> (u64, u32) {
+pub fn modified_time(metadata: &Metadata) -> (u64, u32) {
     let since_epoch = metadata
         .modified()
         .ok()
@@ -168,13 +168,13 @@ mod tests {
             b"\xEF\xBB\xBFZo\xC3\xAB",
             b"\xFF\xFEZ\0o\0\xEB\0",
         ] {
-            assert_eq!(decoded(bytes, true).unwrap().as_str(), "Zoë");
+            assert_eq!(decode_text(bytes, true).unwrap().as_str(), "Zoë");
         }
-        assert!(decoded(b"Zo\xEB", true).is_none());
+        assert!(decode_text(b"Zo\xEB", true).is_none());
 
         // Elsewhere a mark was always part of the passphrase, which must go on opening its vault.
         assert_eq!(
-            decoded(b"\xEF\xBB\xBFZo", false).unwrap().as_str(),
+            decode_text(b"\xEF\xBB\xBFZo", false).unwrap().as_str(),
             "\u{FEFF}Zo"
         );
     }

@@ -40,7 +40,7 @@ pub enum HomeError {
     /// Another user owns it. If root used it, root's new files would keep the owner's node from
     /// starting.
     #[error("{} belongs to user {owner}", dir.display())]
-    OfAnother { dir: PathBuf, owner: User },
+    OwnedByAnother { dir: PathBuf, owner: User },
     /// Someone other than its owner may read or enter it. `access` is what [`file::shared`] says.
     #[error("others may read {} ({access})", path.display())]
     OpenToOthers { path: PathBuf, access: String },
@@ -74,15 +74,15 @@ impl<T> WithPath<T> for io::Result<T> {
 #[derive(Debug)]
 pub struct Pinned {
     path: PathBuf,
-    found: system::OpenFile,
+    file: system::OpenFile,
 }
 
 impl Pinned {
     /// Pins the file or directory that is at this path now. It can still be replaced.
-    pub fn of(path: &Path) -> io::Result<Self> {
+    pub fn open(path: &Path) -> io::Result<Self> {
         Ok(Self {
             path: path.to_owned(),
-            found: system::OpenFile::at(path)?,
+            file: system::OpenFile::at(path)?,
         })
     }
 
@@ -90,7 +90,7 @@ impl Pinned {
     pub fn with_content(path: &Path) -> io::Result<Self> {
         Ok(Self {
             path: path.to_owned(),
-            found: system::OpenFile::with_content(path)?,
+            file: system::OpenFile::with_content(path)?,
         })
     }
 
@@ -102,14 +102,14 @@ impl Pinned {
 
     /// Reads the file, even if it has been moved or removed.
     pub fn content(&self) -> io::Result<Zeroizing<Vec<u8>>> {
-        self.found.content()
+        self.file.content()
     }
 
     /// Whether its path still leads to it, as far as the operating system can say.
     #[must_use]
-    pub fn is_kept(&self) -> bool {
+    pub fn is_in_place(&self) -> bool {
         use io::ErrorKind::{NotADirectory, NotFound};
-        match self.found.is_at(&self.path) {
+        match self.file.is_at(&self.path) {
             Ok(is_same) => is_same,
             Err(error) => !matches!(error.kind(), NotFound | NotADirectory),
         }
@@ -119,7 +119,7 @@ impl Pinned {
 /// A locked home. Dropping it releases the lock.
 #[derive(Debug)]
 pub struct Home {
-    place: Pinned,
+    directory: Pinned,
     /// Held for its lock.
     lock: File,
 }
@@ -128,18 +128,18 @@ impl Home {
     /// Checks an existing home and locks it.
     ///
     /// # Errors
-    /// Those of [`confirm_private`], and [`HomeError::InUse`] if another process holds the lock.
+    /// Those of [`require_private`], and [`HomeError::InUse`] if another process holds the lock.
     pub fn open(dir: &Path) -> Result<Self, HomeError> {
-        confirm_private(dir)?;
+        require_private(dir)?;
         let path = dir.join(LOCK_FILE);
         let Some(mut lock) = system::lock(&path).with_path(&path)? else {
             return Err(HomeError::InUse {
-                process: process_in(&path),
+                process: read_process_id(&path),
             });
         };
 
-        let directory = Pinned::of(dir).with_path(dir)?;
-        if !directory.found.lock() {
+        let directory = Pinned::open(dir).with_path(dir)?;
+        if !directory.file.lock() {
             return Err(HomeError::InUse { process: None });
         }
 
@@ -148,10 +148,7 @@ impl Home {
             .set_len(0)
             .and_then(|()| lock.rewind())
             .and_then(|()| writeln!(lock, "{}", std::process::id()));
-        Ok(Self {
-            place: directory,
-            lock,
-        })
+        Ok(Self { directory, lock })
     }
 
     /// Releases the lock and removes its file, as the last trace of a home that was given up.
@@ -159,31 +156,31 @@ impl Home {
         // On Unix the directory's own lock keeps others out meanwhile. Windows removes no file that
         // is held.
         drop(self.lock);
-        fs::remove_file(self.place.path().join(LOCK_FILE))
+        fs::remove_file(self.directory.path().join(LOCK_FILE))
     }
 
     /// The directory's path.
     #[must_use]
     pub fn dir(&self) -> &Path {
-        self.place.path()
+        self.directory.path()
     }
 
     /// The open directory.
     #[must_use]
-    pub fn place(&self) -> &Pinned {
-        &self.place
+    pub fn directory(&self) -> &Pinned {
+        &self.directory
     }
 }
 
 /// The home of a person who names none, in the system's folder for their data.
 #[must_use]
-pub fn usual() -> Option<PathBuf> {
+pub fn default_path() -> Option<PathBuf> {
     Some(system::data_folder()?.join("allod"))
 }
 
 /// Checks that `dir` is a directory of this user's that nobody else can enter.
-pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
-    confirm_own(dir)?;
+pub fn require_private(dir: &Path) -> Result<(), HomeError> {
+    require_owned(dir)?;
     match file::shared(dir) {
         Some(access) => Err(HomeError::OpenToOthers {
             path: dir.to_owned(),
@@ -194,7 +191,7 @@ pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
 }
 
 /// Checks that `dir` is a directory of this user's.
-pub fn confirm_own(dir: &Path) -> Result<(), HomeError> {
+pub fn require_owned(dir: &Path) -> Result<(), HomeError> {
     let metadata = if_found(fs::metadata(dir)).with_path(dir)?;
     let metadata = metadata.ok_or_else(|| HomeError::Missing {
         dir: dir.to_owned(),
@@ -206,7 +203,7 @@ pub fn confirm_own(dir: &Path) -> Result<(), HomeError> {
     }
 
     match system::other_owner(dir).with_path(dir)? {
-        Some(owner) => Err(HomeError::OfAnother {
+        Some(owner) => Err(HomeError::OwnedByAnother {
             dir: dir.to_owned(),
             owner,
         }),
@@ -269,7 +266,7 @@ pub fn open_file(path: &Path) -> io::Result<File> {
 
 /// The temporary path that [`replace_file`] uses. A killed process may leave that file behind.
 #[must_use]
-pub fn unfinished(path: &Path) -> PathBuf {
+pub fn temporary_path(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(NEW_SUFFIX);
     name.into()
@@ -289,7 +286,7 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     } else {
         dir
     };
-    let temporary = unfinished(path);
+    let temporary = temporary_path(path);
 
     // A temporary file that a crash left behind may have another mode.
     if_found(fs::remove_file(&temporary))?;
@@ -339,7 +336,7 @@ pub fn persist(file: NamedTempFile, to: &Path, replaces: bool) -> io::Result<()>
     sync_directory(&dir)
 }
 
-fn process_in(lock: &Path) -> Option<u32> {
+fn read_process_id(lock: &Path) -> Option<u32> {
     let file = open_file(lock).ok()?;
     let mut text = String::new();
     file.take(16).read_to_string(&mut text).ok()?;
@@ -373,13 +370,13 @@ mod tests {
         let path = outside.path().join("vault");
         replace_file(&path, b"first").unwrap();
         let pinned = Pinned::with_content(&path).unwrap();
-        assert!(pinned.is_kept());
+        assert!(pinned.is_in_place());
 
         replace_file(&path, b"second").unwrap();
-        assert!(!pinned.is_kept());
+        assert!(!pinned.is_in_place());
         fs::remove_file(&path).unwrap();
         assert_eq!(
-            (pinned.is_kept(), pinned.content().unwrap().to_vec()),
+            (pinned.is_in_place(), pinned.content().unwrap().to_vec()),
             (false, b"first".to_vec())
         );
     }

@@ -40,7 +40,7 @@ pub(crate) use self::system::{check, emulator, status_kib};
 
 /// Keeps the user's other programs from reading this process's memory, and disables core dumps. On
 /// Unix it also makes new files private to their owner.
-pub fn keep_out_others() -> Result<(), &'static str> {
+pub fn protect_memory() -> Result<(), &'static str> {
     system::keep_out_others()
         .map_err(|_| "the system would not keep this process's memory from others")
 }
@@ -71,7 +71,7 @@ pub fn lock_memory() {
 
 /// Whether the process's memory is locked against swapping.
 #[must_use]
-pub fn memory_is_locked() -> bool {
+pub fn is_memory_locked() -> bool {
     #[cfg(target_os = "linux")]
     return status_kib("self", "VmLck:") > 0;
     #[cfg(not(target_os = "linux"))]
@@ -107,7 +107,7 @@ pub fn command_for(program: PathBuf) -> Command {
 /// A command for this program or its launcher that outlives the terminal's Ctrl-C, and opens no
 /// window.
 #[must_use]
-pub fn detached(program: impl AsRef<Path>) -> Command {
+pub fn detached_command(program: impl AsRef<Path>) -> Command {
     let mut command = command_for(program.as_ref().to_owned());
     system::detach(&mut command);
     command
@@ -135,7 +135,7 @@ mod tests {
 
     #[test]
     fn the_process_knows_its_size_also_once_it_keeps_others_out() {
-        keep_out_others().and_then(|()| keep_out_others()).unwrap();
+        protect_memory().and_then(|()| protect_memory()).unwrap();
         assert!(resident_bytes() > 1024 * 1024);
     }
 }

@@ -30,12 +30,12 @@ use std::{
 
 use serde::Serialize;
 
-pub(crate) use self::probe::escapes;
-use self::process::{Idle, Lease, Slots};
+pub(crate) use self::probe::probe_escapes;
+use self::process::{ActiveChild, IdleChild, Slots};
 pub use self::{
     allowance::{Allowance, Limits, MIB, Stopped},
     child::{Parent, serve},
-    frames::{Forward, Stream, sent},
+    frames::{ForwardOnly, Stream, encode_frames},
     process::{start_children_as_test, stop_all},
 };
 
@@ -82,7 +82,7 @@ impl Job {
         file: F,
         size_bytes: Option<u64>,
     ) -> Result<Stream<F>, Stopped> {
-        Sandbox::of(self).run(parameters, file, size_bytes)
+        Sandbox::new(self).run(parameters, file, size_bytes)
     }
 
     /// Reads these bytes as if a child had sent them about `file`. Tests and fuzzers use it to
@@ -106,20 +106,20 @@ impl Job {
 #[derive(Clone)]
 pub struct Sandbox {
     job: &'static Job,
-    idle: Arc<Idle>,
+    idle: Arc<IdleChild>,
 }
 
 impl Sandbox {
     /// Creates a sandbox. Its child starts with the first file.
     #[must_use]
-    pub fn of(job: &'static Job) -> Self {
+    pub fn new(job: &'static Job) -> Self {
         Self {
             job,
             idle: Arc::default(),
         }
     }
 
-    /// Gives the child a file, and parameters that it reads with [`Parent::order`].
+    /// Gives the child a file, and parameters that it reads with [`Parent::header`].
     ///
     /// A file without `size_bytes` is read from front to back, and its limits grow as it is read.
     /// The child's first file determines the memory limit.
@@ -131,11 +131,11 @@ impl Sandbox {
     ) -> Result<Stream<F>, Stopped> {
         let header =
             serde_json::to_vec(&(size_bytes, parameters)).map_err(|_| Stopped::NotStarted)?;
-        let child = Lease::take(self.job, &self.idle, size_bytes.unwrap_or_default())?;
+        let child = ActiveChild::acquire(self.job, &self.idle, size_bytes.unwrap_or_default())?;
 
         let budget = self.job.limits.output_bytes;
         let mut stream = Stream::new(Box::new(child), budget, file, size_bytes);
-        stream.tell(frames::DATA, &header)?;
+        stream.send_frame(frames::DATA, &header)?;
         Ok(stream)
     }
 }

@@ -17,6 +17,6 @@ pub fn report_stopping() {
 
 /// The folder in which the manager hands over credentials, one in each file.
 #[must_use]
-pub fn credentials() -> Option<PathBuf> {
+pub fn credentials_directory() -> Option<PathBuf> {
     std::env::var_os("CREDENTIALS_DIRECTORY").map(PathBuf::from)
 }

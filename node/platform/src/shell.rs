@@ -23,7 +23,7 @@ pub fn arguments() -> Vec<OsString> {
     let mut all = Vec::new();
     for argument in arguments {
         match argument.to_str() {
-            Some(text) => all.extend(expanded(text)),
+            Some(text) => all.extend(expand_argument(text)),
             None => all.push(argument),
         }
     }
@@ -31,25 +31,25 @@ pub fn arguments() -> Vec<OsString> {
 }
 
 /// Expands `~` and wildcards in one argument, as a Unix shell would have.
-fn expanded(argument: &str) -> Vec<OsString> {
+fn expand_argument(argument: &str) -> Vec<OsString> {
     // Windows takes the end of "C:\My folder\" for an escaped quotation mark.
     let argument = argument
         .strip_suffix('"')
         .filter(|rest| !rest.contains('"') && Path::new(rest).is_dir())
         .unwrap_or(argument);
     let path = if argument.starts_with("~/") || argument.starts_with("~\\") {
-        typed_path(argument)
+        resolve_typed_path(argument)
     } else {
         argument.into()
     };
-    matches(&path)
+    expand_wildcards(&path)
         .filter(|found| !found.is_empty())
         .unwrap_or_else(|| vec![path.into()])
 }
 
 /// The files that fit a name with `*` or `?`, in any case. It must have an ending or follow a
 /// backslash, which no path of a record does.
-fn matches(pattern: &Path) -> Option<Vec<OsString>> {
+fn expand_wildcards(pattern: &Path) -> Option<Vec<OsString>> {
     let name = pattern
         .file_name()?
         .to_str()
@@ -76,7 +76,7 @@ fn matches(pattern: &Path) -> Option<Vec<OsString>> {
 /// Resolves a path that the user typed against their own folder. It may have the quotes that
 /// Explorer copies with it, begin with a variable such as `%APPDATA%`, or be just a drive.
 #[must_use]
-pub fn typed_path(text: &str) -> PathBuf {
+pub fn resolve_typed_path(text: &str) -> PathBuf {
     let text = text
         .strip_prefix('"')
         .and_then(|rest| rest.strip_suffix('"'))
@@ -122,7 +122,7 @@ mod tests {
             std::fs::write(inside(name), "").unwrap();
         }
 
-        let of = |word: OsString| expanded(word.to_str().unwrap());
+        let of = |word: OsString| expand_argument(word.to_str().unwrap());
         assert_eq!(of(inside("*.csv")), [inside("a.csv"), inside("b.CSV")]);
         assert_eq!(
             of(inside("?.*")),
@@ -143,17 +143,17 @@ mod tests {
             assert_eq!(of(word.clone()), [word]);
         }
         assert_eq!(
-            expanded(&format!("{}\"", folder.path().display())),
+            expand_argument(&format!("{}\"", folder.path().display())),
             [folder.path()]
         );
         assert_eq!(
-            expanded("~/notes"),
+            expand_argument("~/notes"),
             [std::env::home_dir().unwrap().join("notes")]
         );
 
         let variable = if cfg!(windows) { "APPDATA" } else { "HOME" };
         assert_eq!(
-            typed_path(&format!("%{variable}%/a")),
+            resolve_typed_path(&format!("%{variable}%/a")),
             Path::new(&std::env::var_os(variable).unwrap()).join("a")
         );
     }

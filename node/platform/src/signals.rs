@@ -39,9 +39,9 @@ pub enum StopSignal {
 
 /// The cause of a clean shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Farewell {
+pub enum ShutdownCause {
     /// The `stop` command.
-    Asked,
+    Requested,
     /// SIGTERM or SIGHUP.
     Terminated,
     /// Ctrl-C, after which the program exits with [`INTERRUPTED`].
@@ -51,20 +51,21 @@ pub enum Farewell {
 impl Signals {
     /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe
     /// because acknowledged writes are durable.
-    pub async fn farewell(mut self) -> Farewell {
+    pub async fn wait_for_shutdown(mut self) -> ShutdownCause {
         let signal = self.next().await;
-        self.leave(signal)
+        self.begin_shutdown(signal)
     }
 
-    /// Like [`Self::farewell`], for a company's node or a market. Each SIGHUP calls `reload`, also
-    /// under `nohup`. It stops the server only if the terminal that the server has now is closed.
+    /// Like [`Self::wait_for_shutdown`], for a company's node or a market. Each SIGHUP calls
+    /// `reload`, also under `nohup`. It stops the server only if the terminal that the server has
+    /// now is closed.
     ///
     /// # Errors
     /// If SIGHUP can't be received.
-    pub fn farewell_of_server(
+    pub fn wait_for_server_shutdown(
         mut self,
         reload: impl AsyncFn(),
-    ) -> io::Result<impl Future<Output = Farewell>> {
+    ) -> io::Result<impl Future<Output = ShutdownCause>> {
         let is_at_terminal = !self.listen_for_hang_up()? && terminal::is_present();
         Ok(async move {
             let mut watched_until = Instant::now();
@@ -82,19 +83,19 @@ impl Signals {
                 reload().await;
                 watched_until = Instant::now() + CLOSES_WITHIN;
             };
-            self.leave(signal)
+            self.begin_shutdown(signal)
         })
     }
 
     /// Makes a further SIGINT exit at once, and returns what this signal means.
-    fn leave(mut self, signal: StopSignal) -> Farewell {
+    fn begin_shutdown(mut self, signal: StopSignal) -> ShutdownCause {
         tokio::spawn(async move {
             while self.next().await != StopSignal::Interrupt {}
             std::process::exit(INTERRUPTED);
         });
         match signal {
-            StopSignal::Terminate | StopSignal::HangUp => Farewell::Terminated,
-            StopSignal::Interrupt => Farewell::Interrupted,
+            StopSignal::Terminate | StopSignal::HangUp => ShutdownCause::Terminated,
+            StopSignal::Interrupt => ShutdownCause::Interrupted,
         }
     }
 }
@@ -132,7 +133,10 @@ mod tests {
                 )
             };
             interrupt();
-            assert_eq!(signals.farewell().await, Farewell::Interrupted);
+            assert_eq!(
+                signals.wait_for_shutdown().await,
+                ShutdownCause::Interrupted
+            );
 
             interrupt();
             let _ = tokio::time::timeout(Duration::from_secs(60), pending::<()>()).await;

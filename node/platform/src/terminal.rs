@@ -30,33 +30,33 @@ pub fn is_present() -> bool {
 /// The terminal, and its settings from before a hidden prompt.
 static TERMINAL: OnceLock<(File, system::Settings)> = OnceLock::new();
 /// Whether a hidden prompt is open.
-static IS_ASKED: AtomicBool = AtomicBool::new(false);
+static IS_PROMPT_OPEN: AtomicBool = AtomicBool::new(false);
 
 /// Restores the terminal if a hidden prompt is open. Call it before ending the process.
 pub fn restore_terminal() {
     if let Some((terminal, former)) = TERMINAL.get()
-        && IS_ASKED.load(Ordering::SeqCst)
+        && IS_PROMPT_OPEN.load(Ordering::SeqCst)
     {
         system::restore(terminal, former);
     }
 }
 
 /// Runs a prompt that turns off the echo, and saves the settings for [`restore_terminal`].
-pub fn unseen<T>(prompt: impl FnOnce() -> T) -> T {
+pub fn hidden_prompt<T>(prompt: impl FnOnce() -> T) -> T {
     // Without a terminal there is nothing to restore.
     if let Ok(terminal) = system::open()
         && let Some(former) = system::settings(&terminal)
     {
         let _ = TERMINAL.set((terminal, former));
     }
-    IS_ASKED.store(true, Ordering::SeqCst);
+    IS_PROMPT_OPEN.store(true, Ordering::SeqCst);
     let answer = prompt();
-    IS_ASKED.store(false, Ordering::SeqCst);
+    IS_PROMPT_OPEN.store(false, Ordering::SeqCst);
     answer
 }
 
-/// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the
-/// terminal is restored.
-pub fn interrupted_after<T>(prompt: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
-    system::guard_prompt(|| unseen(prompt))
+/// Like [`hidden_prompt`], for a process without signal handlers. Ctrl-C and SIGTERM end it only
+/// after the terminal is restored.
+pub fn hidden_prompt_with_signals<T>(prompt: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
+    system::guard_prompt(|| hidden_prompt(prompt))
 }

@@ -26,7 +26,7 @@ use zeroize::Zeroizing;
 const BAND_ROWS: u32 = 768;
 
 /// The overlap of two bands. A larger finder pattern on their border is found at a smaller scale.
-const BANDS_SHARE_ROWS: u32 = 256;
+const BAND_OVERLAP_ROWS: u32 = 256;
 
 /// A picture with more finder patterns is given up. Grainy photos have some dozens.
 const PATTERNS_MAX: usize = 1_000;
@@ -38,23 +38,23 @@ const CANDIDATES_MAX: usize = 20_000;
 const FINDER_PATTERN_MODULES: f32 = 7.0;
 
 /// What the search of one picture found.
-pub(super) enum Look {
+pub(super) enum Detection {
     Text(Zeroizing<String>),
     /// Three finder patterns are arranged like a code, but it could not be decoded.
-    Unread {
+    Undecoded {
         module_pixels: f32,
     },
     Nothing,
 }
 
 /// The remaining budget for one picture file.
-pub(super) struct Effort {
+pub(super) struct SearchBudget {
     pixels_left: u64,
     candidates_left: usize,
 }
 
-impl Effort {
-    pub(super) fn of_pixels(pixels_left: u64) -> Self {
+impl SearchBudget {
+    pub(super) fn new(pixels_left: u64) -> Self {
         Self {
             pixels_left,
             candidates_left: CANDIDATES_MAX,
@@ -63,23 +63,23 @@ impl Effort {
 
     /// Searches for a dark code on a light background. A picture that exceeds the budget is not
     /// searched.
-    pub(super) fn look(&mut self, grey: &GrayImage) -> Look {
+    pub(super) fn search(&mut self, grey: &GrayImage) -> Detection {
         let pixels = u64::from(grey.width()) * u64::from(grey.height());
         let Some(pixels_left) = self.pixels_left.checked_sub(pixels) else {
-            return Look::Nothing;
+            return Detection::Nothing;
         };
         self.pixels_left = pixels_left;
-        unless_it_panics(|| self.candidates(grey))
+        catch_panic_silently(|| self.try_candidates(grey))
             .flatten()
-            .unwrap_or(Look::Nothing)
+            .unwrap_or(Detection::Nothing)
     }
 
-    fn candidates(&mut self, grey: &GrayImage) -> Option<Look> {
+    fn try_candidates(&mut self, grey: &GrayImage) -> Option<Detection> {
         let source =
             Luma8Source::new_with_slice(grey.as_raw(), grey.width(), grey.height()).ok()?;
         let binarizer = HybridBinarizer::new(source);
         let modules = binarizer.get_black_matrix().ok()?;
-        let candidates = GenerateFinderPatternSets(&mut finder_patterns(modules)?);
+        let candidates = GenerateFinderPatternSets(&mut find_finder_patterns(modules)?);
 
         let tried = candidates.len().min(self.candidates_left);
         self.candidates_left -= tried;
@@ -89,29 +89,29 @@ impl Effort {
                 let decoded = Decode(sampled.getBits()).ok()?;
                 decoded.isValid().then(|| Zeroizing::new(decoded.text()))
             };
-            unless_it_panics(decode).flatten()
+            catch_panic_silently(decode).flatten()
         });
 
         if let Some(text) = text {
-            return Some(Look::Text(text));
+            return Some(Detection::Text(text));
         }
 
         let likeliest = candidates.first()?;
         let sides = likeliest.bl.size + likeliest.tl.size + likeliest.tr.size;
-        Some(Look::Unread {
+        Some(Detection::Undecoded {
             module_pixels: sides as f32 / (3.0 * FINDER_PATTERN_MODULES),
         })
     }
 }
 
 /// The finder patterns of a picture, or `None` if there are too many.
-fn finder_patterns(modules: &BitMatrix) -> Option<Vec<ConcentricPattern>> {
+fn find_finder_patterns(modules: &BitMatrix) -> Option<Vec<ConcentricPattern>> {
     let height = modules.height();
     let mut patterns: Vec<ConcentricPattern> = Vec::new();
     let mut top = 0;
     loop {
         let rows = BAND_ROWS.min(height - top);
-        for mut pattern in FindFinderPatterns(&band(modules, top, rows)?, true, 0) {
+        for mut pattern in FindFinderPatterns(&copy_band(modules, top, rows)?, true, 0) {
             pattern.p.y += top as f32;
             let seen_before =
                 |old: &ConcentricPattern| Point::distance(old.p, pattern.p) < old.size as f32 / 2.0;
@@ -126,12 +126,12 @@ fn finder_patterns(modules: &BitMatrix) -> Option<Vec<ConcentricPattern>> {
         if top + rows == height {
             return Some(patterns);
         }
-        top += BAND_ROWS - BANDS_SHARE_ROWS;
+        top += BAND_ROWS - BAND_OVERLAP_ROWS;
     }
 }
 
 /// Copies some rows of a picture. rxing's own `crop` is correct only if it starts at the first row.
-fn band(modules: &BitMatrix, top: u32, rows: u32) -> Option<BitMatrix> {
+fn copy_band(modules: &BitMatrix, top: u32, rows: u32) -> Option<BitMatrix> {
     let mut band = BitMatrix::new(modules.width(), rows).ok()?;
     for row in 0..rows {
         band.setRow(row, &modules.getRow(top + row));
@@ -145,7 +145,7 @@ thread_local! {
 
 /// Runs a decoder. A panic gives `None` and prints nothing, since a strange picture is no fault of
 /// this program.
-pub(super) fn unless_it_panics<T>(decoder: impl FnOnce() -> T) -> Option<T> {
+pub(super) fn catch_panic_silently<T>(decoder: impl FnOnce() -> T) -> Option<T> {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
         let previous_hook = panic::take_hook();
@@ -183,7 +183,7 @@ mod tests {
     }
 
     fn drawn(text: &str) -> GrayImage {
-        let file = Code::of(text).unwrap().png();
+        let file = Code::new(text).unwrap().to_png();
         image::load_from_memory(&file).unwrap().into_luma8()
     }
 
@@ -198,11 +198,16 @@ mod tests {
 
     #[test]
     fn a_picture_tiled_with_finder_patterns_is_given_up_at_once() {
-        assert!(finder_patterns(&modules(&tiled(270, 270))).is_some_and(|found| found.len() > 800));
-        assert_eq!(finder_patterns(&modules(&tiled(360, 360))), None);
+        assert!(
+            find_finder_patterns(&modules(&tiled(270, 270))).is_some_and(|found| found.len() > 800)
+        );
+        assert_eq!(find_finder_patterns(&modules(&tiled(360, 360))), None);
         // Trying every triple of this picture would take days.
-        let mut effort = Effort::of_pixels(u64::MAX);
-        assert!(matches!(effort.look(&tiled(4_000, 3_000)), Look::Nothing));
+        let mut effort = SearchBudget::new(u64::MAX);
+        assert!(matches!(
+            effort.search(&tiled(4_000, 3_000)),
+            Detection::Nothing
+        ));
         assert_eq!(
             effort.candidates_left, CANDIDATES_MAX,
             "no triple was tried"
@@ -211,14 +216,14 @@ mod tests {
 
     #[test]
     fn all_looks_together_try_no_more_candidates_than_allowed() {
-        let mut effort = Effort::of_pixels(u64::MAX);
+        let mut effort = SearchBudget::new(u64::MAX);
         let tiles = tiled(270, 270);
-        assert!(matches!(effort.look(&tiles), Look::Unread { .. }));
+        assert!(matches!(effort.search(&tiles), Detection::Undecoded { .. }));
         assert!(effort.candidates_left < CANDIDATES_MAX);
         effort.candidates_left = 0;
         assert!(matches!(
-            effort.look(&drawn("ALLOD:A")),
-            Look::Unread { .. }
+            effort.search(&drawn("ALLOD:A")),
+            Detection::Undecoded { .. }
         ));
     }
 
@@ -226,9 +231,9 @@ mod tests {
     fn a_picture_beyond_what_is_left_is_not_looked_at() {
         let code = drawn("ALLOD:A");
         let pixels = u64::from(code.width() * code.height());
-        let mut effort = Effort::of_pixels(2 * pixels - 1);
-        assert!(matches!(effort.look(&code), Look::Text(_)));
-        assert!(matches!(effort.look(&code), Look::Nothing));
+        let mut effort = SearchBudget::new(2 * pixels - 1);
+        assert!(matches!(effort.search(&code), Detection::Text(_)));
+        assert!(matches!(effort.search(&code), Detection::Nothing));
     }
 
     #[test]
@@ -236,9 +241,9 @@ mod tests {
         for top in (300..1_200).step_by(60) {
             let mut wall = GrayImage::from_pixel(300, 1_500, Luma([230]));
             image::imageops::replace(&mut wall, &drawn("ALLOD:A"), 20, top);
-            let mut effort = Effort::of_pixels(u64::MAX);
+            let mut effort = SearchBudget::new(u64::MAX);
             assert!(
-                matches!(effort.look(&wall), Look::Text(text) if *text == "ALLOD:A"),
+                matches!(effort.search(&wall), Detection::Text(text) if *text == "ALLOD:A"),
                 "at {top}"
             );
         }
@@ -255,8 +260,8 @@ mod tests {
             code.put_pixel(third + x, third + y, white);
         }
 
-        let mut effort = Effort::of_pixels(u64::MAX);
-        let Look::Unread { module_pixels } = effort.look(&code) else {
+        let mut effort = SearchBudget::new(u64::MAX);
+        let Detection::Undecoded { module_pixels } = effort.search(&code) else {
             panic!("the code was read, or its finder patterns were not seen");
         };
         assert!((7.0..9.0).contains(&module_pixels), "{module_pixels}");
@@ -264,8 +269,8 @@ mod tests {
 
     #[test]
     fn a_panic_of_the_decoder_is_nothing_and_the_next_outside_it_is_heard() {
-        let outer = unless_it_panics(|| {
-            assert_eq!(unless_it_panics(|| -> u8 { panic!("inside") }), None);
+        let outer = catch_panic_silently(|| {
+            assert_eq!(catch_panic_silently(|| -> u8 { panic!("inside") }), None);
             assert!(PANIC_IS_CAUGHT.get());
             7
         });

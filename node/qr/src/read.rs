@@ -14,7 +14,7 @@ use image::{
 };
 use zeroize::Zeroizing;
 
-use super::detect::{Effort, Look, unless_it_panics};
+use super::detect::{Detection, SearchBudget, catch_panic_silently};
 
 /// The largest accepted file: twice a phone's largest JPEG.
 pub const PICTURE_SIZE_MAX_BYTES: usize = 32 << 20;
@@ -35,7 +35,7 @@ const PIXELS_SEARCHED_MAX: u64 = 2 * PICTURE_PIXELS_MAX;
 const ENLARGED_PIXELS_MAX: u64 = 8_500_000;
 
 /// This blur removes grain and keeps modules of 3 pixels.
-const SOFTENED_BY_PIXELS: f32 = 1.2;
+const BLUR_RADIUS_PIXELS: f32 = 1.2;
 
 /// The size of a module while a picture is sharpened. Of 400 distorted pictures, this size read the
 /// most.
@@ -78,14 +78,14 @@ pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
         });
     }
 
-    let picture = unless_it_panics(|| decode(file)).unwrap_or(Err(ReadError::NotAPicture))?;
+    let picture = catch_panic_silently(|| decode(file)).unwrap_or(Err(ReadError::NotAPicture))?;
     let width = picture.width();
     let height = picture.height();
-    let greys = unless_it_panics(|| grounds(picture)).unwrap_or_default();
-    let mut budget = Effort::of_pixels(PIXELS_SEARCHED_MAX);
+    let greys = catch_panic_silently(|| to_greyscale(picture)).unwrap_or_default();
+    let mut budget = SearchBudget::new(PIXELS_SEARCHED_MAX);
     greys
         .iter()
-        .find_map(|grey| Search::new(grey, &mut budget).everywhere())
+        .find_map(|grey| Search::new(grey, &mut budget).try_all_variants())
         .ok_or(ReadError::NoCode { width, height })
 }
 
@@ -109,7 +109,7 @@ fn decode(file: &[u8]) -> Result<DynamicImage, ReadError> {
 
 /// Converts a picture to greyscale. One with transparency, as editors export codes, is laid on
 /// white and on black.
-fn grounds(picture: DynamicImage) -> Vec<GrayImage> {
+fn to_greyscale(picture: DynamicImage) -> Vec<GrayImage> {
     if !picture.color().has_alpha() {
         return vec![picture.into_luma8()];
     }
@@ -128,13 +128,13 @@ fn grounds(picture: DynamicImage) -> Vec<GrayImage> {
 /// The search of one greyscale picture through its variants.
 struct Search<'a> {
     grey: &'a GrayImage,
-    effort: &'a mut Effort,
-    unread: Option<Unread>,
+    budget: &'a mut SearchBudget,
+    undecoded: Option<UndecodedCode>,
 }
 
 /// The first code that was found but could not be decoded.
 #[derive(Clone, Copy)]
-struct Unread {
+struct UndecodedCode {
     /// The size of its modules in the original picture.
     module_pixels: f32,
     polarity: Polarity,
@@ -142,53 +142,55 @@ struct Unread {
 
 #[derive(Clone, Copy, PartialEq)]
 enum Polarity {
-    Picture,
+    Positive,
     Negative,
 }
 
 impl<'a> Search<'a> {
-    fn new(grey: &'a GrayImage, budget: &'a mut Effort) -> Self {
+    fn new(grey: &'a GrayImage, budget: &'a mut SearchBudget) -> Self {
         Self {
             grey,
-            effort: budget,
-            unread: None,
+            budget,
+            undecoded: None,
         }
     }
 
     /// Tries every variant of the picture, the likeliest first.
-    fn everywhere(mut self) -> Option<Zeroizing<String>> {
+    fn try_all_variants(mut self) -> Option<Zeroizing<String>> {
         if self.grey.width().min(self.grey.height()) < SIDE_MIN_PIXELS {
             return None;
         }
-        self.at_scale(1.0)
-            .or_else(|| self.at_scale(0.5))
-            .or_else(|| self.at_scale(2.0))
-            .or_else(|| self.both_ways(&imageops::fast_blur(self.grey, SOFTENED_BY_PIXELS), 1.0))
-            .or_else(|| self.at_scale(0.25))
-            .or_else(|| self.at_scale(3.0))
-            .or_else(|| self.sharpened())
+        self.try_at_scale(1.0)
+            .or_else(|| self.try_at_scale(0.5))
+            .or_else(|| self.try_at_scale(2.0))
+            .or_else(|| {
+                self.try_both_polarities(&imageops::fast_blur(self.grey, BLUR_RADIUS_PIXELS), 1.0)
+            })
+            .or_else(|| self.try_at_scale(0.25))
+            .or_else(|| self.try_at_scale(3.0))
+            .or_else(|| self.try_sharpened())
     }
 
-    fn at_scale(&mut self, scale: f32) -> Option<Zeroizing<String>> {
+    fn try_at_scale(&mut self, scale: f32) -> Option<Zeroizing<String>> {
         if scale == 1.0 {
-            return self.both_ways(self.grey, scale);
+            return self.try_both_polarities(self.grey, scale);
         }
-        self.both_ways(&self.scaled(scale, FilterType::Triangle)?, scale)
+        self.try_both_polarities(&self.scaled(scale, FilterType::Triangle)?, scale)
     }
 
     /// Tries the picture and then its negative.
-    fn both_ways(&mut self, grey: &GrayImage, scale: f32) -> Option<Zeroizing<String>> {
-        self.once(grey, scale, Polarity::Picture)
-            .or_else(|| self.once(&negative(grey), scale, Polarity::Negative))
+    fn try_both_polarities(&mut self, grey: &GrayImage, scale: f32) -> Option<Zeroizing<String>> {
+        self.try_variant(grey, scale, Polarity::Positive)
+            .or_else(|| self.try_variant(&negative(grey), scale, Polarity::Negative))
     }
 
     /// In a blurred photo the finder patterns are still found, but the modules merge. The patterns
     /// give the module size, and so the radius for an unsharp mask.
-    fn sharpened(&mut self) -> Option<Zeroizing<String>> {
-        let Unread {
+    fn try_sharpened(&mut self) -> Option<Zeroizing<String>> {
+        let UndecodedCode {
             module_pixels,
             polarity,
-        } = self.unread?;
+        } = self.undecoded?;
         let scale = SHARPENED_MODULE_PIXELS / module_pixels;
         let scaled = self.scaled(scale, FilterType::CatmullRom)?;
         SHARPENINGS
@@ -197,29 +199,29 @@ impl<'a> Search<'a> {
                 let sharp =
                     unsharp_mask(&scaled, radius_modules * SHARPENED_MODULE_PIXELS, strength);
                 match polarity {
-                    Polarity::Picture => self.once(&sharp, scale, polarity),
-                    Polarity::Negative => self.once(&negative(&sharp), scale, polarity),
+                    Polarity::Positive => self.try_variant(&sharp, scale, polarity),
+                    Polarity::Negative => self.try_variant(&negative(&sharp), scale, polarity),
                 }
             })
     }
 
     /// Searches one variant, and remembers the first code that it finds but can't decode.
-    fn once(
+    fn try_variant(
         &mut self,
         grey: &GrayImage,
         scale: f32,
         polarity: Polarity,
     ) -> Option<Zeroizing<String>> {
-        match self.effort.look(grey) {
-            Look::Text(text) => Some(text),
-            Look::Unread { module_pixels } => {
-                self.unread.get_or_insert(Unread {
+        match self.budget.search(grey) {
+            Detection::Text(text) => Some(text),
+            Detection::Undecoded { module_pixels } => {
+                self.undecoded.get_or_insert(UndecodedCode {
                     module_pixels: module_pixels / scale,
                     polarity,
                 });
                 None
             }
-            Look::Nothing => None,
+            Detection::Nothing => None,
         }
     }
 

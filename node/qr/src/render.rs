@@ -61,7 +61,7 @@ impl Code {
     ///
     /// # Errors
     /// [`TooLong`] beyond 4,296 characters of Base32, or fewer of other text.
-    pub fn of(text: &str) -> Result<Self, TooLong> {
+    pub fn new(text: &str) -> Result<Self, TooLong> {
         let smallest =
             QrCode::with_error_correction_level(text, EcLevel::L).map_err(|_| TooLong {
                 size_bytes: text.len(),
@@ -79,7 +79,7 @@ impl Code {
     }
 
     /// Lines of half blocks, each ended by a line feed.
-    pub fn terminal(&self, margin: Margin, paint: Paint) -> String {
+    pub fn to_terminal_text(&self, margin: Margin, paint: Paint) -> String {
         // On a dark background, the characters are the light modules.
         let (before, after, inked) = match paint {
             Paint::BlackOnWhite => (BLACK_ON_WHITE, RESET, Color::Dark),
@@ -107,7 +107,7 @@ impl Code {
     }
 
     /// A PNG file, black on white.
-    pub fn png(&self) -> Vec<u8> {
+    pub fn to_png(&self) -> Vec<u8> {
         let picture = self
             .0
             .render::<Luma<u8>>()
@@ -122,7 +122,7 @@ impl Code {
     }
 
     /// An SVG file, black on white.
-    pub fn svg(&self) -> String {
+    pub fn to_svg(&self) -> String {
         self.0
             .render::<svg::Color>()
             .quiet_zone(true)
@@ -160,7 +160,7 @@ impl fmt::Debug for Code {
 mod tests {
     use allod_crypto::pairing::Invitation;
     use allod_platform::rng;
-    use allod_protocol::model::address::dial_address;
+    use allod_protocol::model::address::parse_multiaddr;
     use image::{GenericImageView, GrayImage};
 
     use super::*;
@@ -176,16 +176,16 @@ mod tests {
 
     #[test]
     fn the_plain_code_holds_no_sequence() {
-        let code = Code::of("ALLOD:A").unwrap();
-        let drawn = code.terminal(Margin::Standard, Paint::Plain);
+        let code = Code::new("ALLOD:A").unwrap();
+        let drawn = code.to_terminal_text(Margin::Standard, Paint::Plain);
         assert!(drawn.chars().all(|shown| "█▀▄ \n".contains(shown)));
     }
 
     #[test]
     fn every_coloured_line_ends_in_the_terminals_own_colours() {
-        let drawn = Code::of("ALLOD:A")
+        let drawn = Code::new("ALLOD:A")
             .unwrap()
-            .terminal(Margin::Standard, Paint::BlackOnWhite);
+            .to_terminal_text(Margin::Standard, Paint::BlackOnWhite);
         for line in drawn.lines() {
             assert!(line.starts_with(BLACK_ON_WHITE) && line.ends_with(RESET));
         }
@@ -194,9 +194,9 @@ mod tests {
     #[test]
     fn the_terminal_size_is_that_of_what_is_drawn() {
         for text in invitations() {
-            let code = Code::of(&text).unwrap();
+            let code = Code::new(&text).unwrap();
             for margin in [Margin::Standard, Margin::Narrow] {
-                let drawn = code.terminal(margin, Paint::Plain);
+                let drawn = code.to_terminal_text(margin, Paint::Plain);
                 let columns = code.side_modules(margin);
                 let rows = drawn.lines().count();
                 assert!(code.fits(margin, columns, rows) && !code.fits(margin, columns, rows - 1));
@@ -207,7 +207,7 @@ mod tests {
 
     #[test]
     fn four_light_modules_lie_around_the_code() {
-        let code = Code::of("ALLOD:A").unwrap();
+        let code = Code::new("ALLOD:A").unwrap();
         let side = code.side_modules(Margin::Standard);
         for along in 0..side {
             for edge in [0, 1, 2, 3, side - 4, side - 3, side - 2, side - 1] {
@@ -226,7 +226,7 @@ mod tests {
         ][..addresses]
             .iter();
         let addresses = addresses
-            .map(|address| dial_address(address).unwrap())
+            .map(|address| parse_multiaddr(address).unwrap())
             .collect();
         Invitation::new([0x5a; 32], addresses, 1_800_000_000, &mut rng())
             .unwrap()
@@ -238,17 +238,17 @@ mod tests {
     fn an_invitation_with_one_or_two_addresses_fits_a_window_of_80_columns_and_24_rows_above_its_cursor()
      {
         let sizes = [1, 2].map(|addresses| {
-            let code = Code::of(&invitation(addresses)).unwrap();
+            let code = Code::new(&invitation(addresses)).unwrap();
             assert!(code.fits(Margin::Narrow, 80, 23));
             [Margin::Standard, Margin::Narrow]
-                .map(|margin| code.terminal(margin, Paint::Plain).lines().count())
+                .map(|margin| code.to_terminal_text(margin, Paint::Plain).lines().count())
         });
         assert_eq!(sizes, [[23, 21], [25, 23]]);
     }
 
     #[test]
     fn a_code_does_not_fit_a_window_that_is_too_small() {
-        let code = Code::of(&invitations()[1]).unwrap();
+        let code = Code::new(&invitations()[1]).unwrap();
         for (columns, rows, fit) in [
             (56, 60, false),
             (40, 10, false),
@@ -266,14 +266,17 @@ mod tests {
     #[test]
     fn a_png_gives_back_its_text() {
         for text in invitations() {
-            assert_eq!(read(&Code::of(&text).unwrap().png()).as_deref(), Ok(&text));
+            assert_eq!(
+                read(&Code::new(&text).unwrap().to_png()).as_deref(),
+                Ok(&text)
+            );
         }
     }
 
     #[test]
     fn an_svg_gives_back_its_text() {
         for text in invitations() {
-            let svg = Code::of(&text).unwrap().svg();
+            let svg = Code::new(&text).unwrap().to_svg();
             assert_eq!(read(&rasterised(&svg)).as_deref(), Ok(&text));
         }
     }
@@ -309,8 +312,8 @@ mod tests {
 
     #[test]
     fn a_png_is_as_large_as_promised() {
-        let code = Code::of(&invitations()[1]).unwrap();
-        let picture = image::load_from_memory(&code.png()).unwrap();
+        let code = Code::new(&invitations()[1]).unwrap();
+        let picture = image::load_from_memory(&code.to_png()).unwrap();
         let side = PNG_MODULE_PIXELS * u32::try_from(code.side_modules(Margin::Standard)).unwrap();
         assert_eq!(picture.dimensions(), (side, side));
     }
@@ -318,21 +321,21 @@ mod tests {
     #[test]
     fn more_correction_is_taken_where_it_costs_no_room() {
         for text in invitations() {
-            let code = Code::of(&text).unwrap().0;
+            let code = Code::new(&text).unwrap().0;
             let smallest = QrCode::with_error_correction_level(&text, EcLevel::L).unwrap();
             assert_eq!(code.version(), smallest.version());
         }
         assert_eq!(
-            Code::of("ALLOD:A").unwrap().0.error_correction_level(),
+            Code::new("ALLOD:A").unwrap().0.error_correction_level(),
             EcLevel::H
         );
     }
 
     #[test]
     fn the_largest_code_is_4296_characters() {
-        assert!(Code::of(&"A".repeat(4_296)).is_ok());
+        assert!(Code::new(&"A".repeat(4_296)).is_ok());
         assert_eq!(
-            Code::of(&"A".repeat(4_297)).unwrap_err(),
+            Code::new(&"A".repeat(4_297)).unwrap_err(),
             TooLong { size_bytes: 4_297 }
         );
     }
@@ -340,7 +343,7 @@ mod tests {
     #[test]
     fn a_code_does_not_tell_its_text_in_debug() {
         assert_eq!(
-            format!("{:?}", Code::of("ALLOD:A").unwrap()),
+            format!("{:?}", Code::new("ALLOD:A").unwrap()),
             "Code(21 modules)"
         );
     }

@@ -6,8 +6,8 @@
 //! unlocking. Each commit names the records that it changed, and these are read again before the
 //! next answer.
 //!
-//! The values of gifts that are not accepted can be found and listed. [`Index::each`], from which
-//! the books, the register of companies and queries get their records, leaves them out.
+//! The values of gifts that are not accepted can be found and listed. [`Index::for_each_row`], from
+//! which the books, the register of companies and queries get their records, leaves them out.
 
 mod books;
 mod budget;
@@ -26,13 +26,13 @@ mod words;
 use std::{cmp::Ordering, collections::BTreeMap, fmt, sync::Arc};
 
 use allod_finance::row::Row;
-use allod_protocol::{model::id::RelationshipId, operations::scan::Scanned};
+use allod_protocol::{model::id::RelationshipId, operations::scan::ScannedRecord};
 use serde_json::Value as Json;
 
 pub use self::{books::LazyBooks, search::SearchHit};
 use self::{
     budget::Budgets,
-    encoding::{Detail, Record, as_str},
+    encoding::{Detail, EncodedRecord, as_str},
     table::{Pages, Table},
 };
 
@@ -44,31 +44,31 @@ pub struct Index {
     /// The kinds that have records.
     tables: BTreeMap<String, Table>,
     /// The node's name, by which finance recognises transfers to the owner's own accounts.
-    owner: String,
+    owner_name: String,
     books: Option<Arc<LazyBooks>>,
     are_books_stale: bool,
     /// How many records were put so far.
     revision: u64,
     budgets: Budgets,
     /// Where each record is encoded. It is zeroed after each.
-    encoded: Vec<u8>,
+    scratch: Vec<u8>,
 }
 
 impl Index {
     fn new(owner: &str) -> Self {
         Self {
             tables: BTreeMap::new(),
-            owner: owner.to_owned(),
+            owner_name: owner.to_owned(),
             books: None,
             are_books_stale: false,
             revision: 0,
             budgets: Budgets::default(),
-            encoded: Vec::with_capacity(ENCODED_BYTES),
+            scratch: Vec::with_capacity(ENCODED_BYTES),
         }
     }
 
     /// Adds or replaces a record. A record without fields is removed.
-    fn put(&mut self, record: &Scanned<'_>) {
+    fn upsert(&mut self, record: &ScannedRecord<'_>) {
         let table = match self.tables.get_mut(record.kind) {
             Some(table) => table,
             None => self.tables.entry(record.kind.to_owned()).or_default(),
@@ -78,17 +78,17 @@ impl Index {
 
         let old = table.get(record.id);
         if let Some(old) = old {
-            self.budgets.remove(old);
+            self.budgets.release(old);
         }
         if !record.fields.is_empty() {
-            encode_within_budget(record, &mut self.budgets, &mut self.encoded);
+            encode_within_budget(record, &mut self.budgets, &mut self.scratch);
         }
-        let new = Record::first(&self.encoded);
+        let new = EncodedRecord::from_prefix(&self.scratch);
 
         if !self.are_books_stale
             && let Some(books) = &self.books
         {
-            self.are_books_stale = books.depend_on(record.kind, old, new);
+            self.are_books_stale = books.are_affected_by(record.kind, old, new);
         }
 
         if old.is_some() {
@@ -96,24 +96,27 @@ impl Index {
         }
         if let Some(new) = new {
             table.insert(new);
-        } else if table.records == 0 {
+        } else if table.record_count == 0 {
             self.tables.remove(record.kind);
         }
 
-        wipe(&mut self.encoded);
-        self.encoded.shrink_to(ENCODED_BYTES);
+        wipe(&mut self.scratch);
+        self.scratch.shrink_to(ENCODED_BYTES);
     }
 
     /// Whether it lacks some of what others gave or mailed, because that exceeds their budget.
     #[must_use]
     pub fn is_over_budget(&self) -> bool {
-        self.budgets.is_reached()
+        self.budgets.is_exceeded()
     }
 
     /// The memory that its records take.
     #[must_use]
-    pub fn bytes(&self) -> u64 {
-        self.tables.values().map(|table| table.bytes() as u64).sum()
+    pub fn size_bytes(&self) -> u64 {
+        self.tables
+            .values()
+            .map(|table| table.size_bytes() as u64)
+            .sum()
     }
 
     /// A number that changes with each record of this kind. It can be compared for as long as the
@@ -125,7 +128,7 @@ impl Index {
 
     /// How many records each giver gave unasked, by kind.
     #[must_use]
-    pub fn gifts(&self) -> Vec<(RelationshipId, String, u64)> {
+    pub fn gift_counts(&self) -> Vec<(RelationshipId, String, u64)> {
         let mut gifts = Vec::new();
         for (kind, table) in &self.tables {
             for (giver, count) in &table.givers {
@@ -137,45 +140,48 @@ impl Index {
 
     /// The records of a kind that a giver gave unasked, newest first.
     #[must_use]
-    pub fn given(&self, giver: RelationshipId, kind: &str) -> Vec<String> {
+    pub fn gift_paths(&self, giver: RelationshipId, kind: &str) -> Vec<String> {
         let given = self
-            .of_kind(kind)
+            .records_of_kind(kind)
             .filter(|record| record.giver() == Some(giver))
             .collect();
-        page(given, Record::by_day, 0, u32::MAX)
+        sorted_page(given, EncodedRecord::compare_newest_first, 0, u32::MAX)
             .map(|record| record.path(kind))
             .collect()
     }
 
     /// Visits each record of a kind in the order of ids, without the values of gifts that are not
     /// accepted.
-    pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) {
+    pub fn for_each_row(&self, kind: &str, visit: &mut dyn FnMut(&Row)) {
         if let Some(pages) = self.pages(kind) {
-            pages.each(visit);
+            pages.for_each_row(visit);
         }
     }
 
     /// One field of the record `kind/id` as text, unless it is a given value that is not accepted.
     #[must_use]
-    pub fn text(&self, record: &str, field: &str) -> Option<String> {
+    pub fn field_text(&self, record: &str, field: &str) -> Option<String> {
         let found = self
-            .record(record)?
-            .own_fields()
+            .find_record(record)?
+            .accepted_fields()
             .find(|candidate| candidate.name == field.as_bytes())?;
         Some(as_str(found.text).to_owned())
     }
 
     /// When the oldest of a record's values was written.
     #[must_use]
-    pub fn first_written(&self, record: &str) -> Option<allod_protocol::model::time::Timestamp> {
-        self.record(record)?.fields().map(|field| field.at).min()
+    pub fn first_written_at(&self, record: &str) -> Option<allod_protocol::model::time::Timestamp> {
+        self.find_record(record)?
+            .fields()
+            .map(|field| field.written_at)
+            .min()
     }
 
-    /// A record's fields, in the form of [`Index::records`].
+    /// A record's fields, in the form of [`Index::list_records`].
     #[must_use]
-    pub fn fields(&self, record: &str) -> Json {
-        match self.record(record) {
-            Some(record) => record.json(|_| true),
+    pub fn fields_json(&self, record: &str) -> Json {
+        match self.find_record(record) {
+            Some(record) => record.to_json(|_| true),
             None => Json::Object(Default::default()),
         }
     }
@@ -183,7 +189,7 @@ impl Index {
     /// Whether any record of this kind has this field.
     #[must_use]
     pub fn has_field(&self, kind: &str, field: &str) -> bool {
-        self.of_kind(kind).any(|record| {
+        self.records_of_kind(kind).any(|record| {
             record
                 .fields()
                 .any(|candidate| candidate.name == field.as_bytes())
@@ -192,20 +198,25 @@ impl Index {
 
     /// Each kind with how many records it has.
     #[must_use]
-    pub fn kinds(&self) -> Vec<(String, u64)> {
+    pub fn kind_counts(&self) -> Vec<(String, u64)> {
         self.tables
             .iter()
-            .map(|(kind, table)| (kind.clone(), table.records))
+            .map(|(kind, table)| (kind.clone(), table.record_count))
             .collect()
     }
 
     /// Returns a page of a kind's records, newest first and then by name. Each maps field names to
     /// `{"value","type"}`.
     #[must_use]
-    pub fn records(&self, kind: &str, skip: u32, limit: u32) -> Vec<(String, Json)> {
-        let records = page(self.of_kind(kind).collect(), Record::by_day, skip, limit);
+    pub fn list_records(&self, kind: &str, skip: u32, limit: u32) -> Vec<(String, Json)> {
+        let records = sorted_page(
+            self.records_of_kind(kind).collect(),
+            EncodedRecord::compare_newest_first,
+            skip,
+            limit,
+        );
         records
-            .map(|record| (record.path(kind), record.json(|_| true)))
+            .map(|record| (record.path(kind), record.to_json(|_| true)))
             .collect()
     }
 
@@ -213,11 +224,11 @@ impl Index {
         self.tables.get(kind).map(|table| &table.pages)
     }
 
-    fn of_kind(&self, kind: &str) -> impl Iterator<Item = Record<'_>> + use<'_> {
+    fn records_of_kind(&self, kind: &str) -> impl Iterator<Item = EncodedRecord<'_>> + use<'_> {
         self.pages(kind).into_iter().flat_map(Pages::records)
     }
 
-    fn record(&self, path: &str) -> Option<Record<'_>> {
+    fn find_record(&self, path: &str) -> Option<EncodedRecord<'_>> {
         let (kind, id) = path.split_once('/')?;
         self.tables.get(kind)?.get(id)
     }
@@ -232,16 +243,16 @@ impl fmt::Debug for Index {
 
 /// Encodes a record into the empty `buffer`, and charges it to its budget. If that is used up, the
 /// record is encoded without the values that would be charged.
-fn encode_within_budget(record: &Scanned<'_>, budgets: &mut Budgets, buffer: &mut Vec<u8>) {
+fn encode_within_budget(record: &ScannedRecord<'_>, budgets: &mut Budgets, buffer: &mut Vec<u8>) {
     encoding::encode(record, Detail::Full, buffer);
-    if Record::first(buffer).is_none_or(|full| budgets.admit(full)) {
+    if EncodedRecord::from_prefix(buffer).is_none_or(|full| budgets.try_charge(full)) {
         return;
     }
 
     wipe(buffer);
     encoding::encode(record, Detail::WithoutCharged, buffer);
-    if let Some(reduced) = Record::first(buffer) {
-        budgets.add(reduced);
+    if let Some(reduced) = EncodedRecord::from_prefix(buffer) {
+        budgets.charge(reduced);
     }
 }
 
@@ -252,12 +263,12 @@ fn wipe(buffer: &mut Vec<u8>) {
 }
 
 /// One page of the records in this order. Only that page is sorted.
-fn page<'a>(
-    mut records: Vec<Record<'a>>,
-    order: impl Fn(&Record<'a>, &Record<'a>) -> Ordering,
+fn sorted_page<'a>(
+    mut records: Vec<EncodedRecord<'a>>,
+    order: impl Fn(&EncodedRecord<'a>, &EncodedRecord<'a>) -> Ordering,
     skip: u32,
     limit: u32,
-) -> impl Iterator<Item = Record<'a>> {
+) -> impl Iterator<Item = EncodedRecord<'a>> {
     let start = skip as usize;
     let end = skip.saturating_add(limit) as usize;
     if end < records.len() {

@@ -1,13 +1,13 @@
 //! Searches, lists and queries a node's own records, which it holds in memory.
 //!
-//! [`Index::refreshed`] fills an [`Index`] from the engine, and later brings it up to date. The
+//! [`Index::refresh`] fills an [`Index`] from the engine, and later brings it up to date. The
 //! index then answers without the engine:
 //!
 //! - [`Index::search`] finds fields by their words, and returns each as a [`SearchHit`].
-//! - [`Index::records`] lists the records of a kind, and [`links`] finds a company's records that
-//!   are linked to no customer.
+//! - [`Index::list_records`] lists the records of a kind, and [`links`] finds a company's records
+//!   that are linked to no customer.
 //! - [`Index::lazy_books`] caches the books of `allod-finance`, as [`LazyBooks`].
-//! - `Index::query` prepares read-only SQL. WebAssembly does not get it.
+//! - `Index::prepare_query` prepares read-only SQL. WebAssembly does not get it.
 
 mod index;
 

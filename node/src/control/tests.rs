@@ -9,11 +9,11 @@ use std::{
     time::Duration,
 };
 
-use allod_core::limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX};
-use allod_daemon::server::socket::{Pace, Socket, serve};
+use allod_core::limits::{BODY_MAX_BYTES, IMPORT_MAX_BYTES, REQUEST_HEAD_MAX_BYTES, WATCHERS_MAX};
+use allod_daemon::server::socket::{ClientLimits, Socket, serve};
 use allod_platform::{
     home::{User, own_user},
-    signals::Farewell,
+    signals::ShutdownCause,
 };
 use allod_protocol::{
     model::time::Timestamp,
@@ -54,9 +54,9 @@ impl Running {
     }
 
     /// Serves the same node on a second socket, for another user or with lower limits.
-    fn serve(&self, path: &Path, owner: User, pace: Pace) -> JoinHandle<()> {
+    fn serve(&self, path: &Path, owner: User, pace: ClientLimits) -> JoinHandle<()> {
         let node = self.daemon.node();
-        let (router, _) = super::router(Arc::clone(node), self.daemon.page.clone());
+        let (router, _) = super::build_router(Arc::clone(node), self.daemon.page.clone());
         tokio::spawn(serve(
             Socket::bind(path).unwrap(),
             owner,
@@ -385,7 +385,7 @@ async fn a_file_of_bytes_becomes_text_only_where_text_is_meant() {
 async fn another_user_is_turned_away_with_one_sentence() {
     let node = Running::new(None).await;
     let path = node.second_socket();
-    let serving = node.serve(&path, User("another".to_owned()), Pace::default());
+    let serving = node.serve(&path, User("another".to_owned()), ClientLimits::default());
     let mut stream = silent(&path);
     let answer = tokio::task::spawn_blocking(move || {
         // The refusal comes before any request is sent.
@@ -408,9 +408,9 @@ async fn slow_clients_are_cut_off() {
     let _serving = node.serve(
         &path,
         own_user(),
-        Pace {
+        ClientLimits {
             deadline: quick,
-            ..Pace::default()
+            ..ClientLimits::default()
         },
     );
 
@@ -439,9 +439,9 @@ async fn a_body_that_is_late_is_answered_with_that() {
     let node = Running::new(None).await;
     let path = node.second_socket();
     let quick = Duration::from_millis(150);
-    let pace = Pace {
+    let pace = ClientLimits {
         deadline: quick,
-        ..Pace::default()
+        ..ClientLimits::default()
     };
     let _serving = node.serve(&path, own_user(), pace);
     let mut stream = silent(&path);
@@ -463,10 +463,10 @@ async fn a_body_that_is_late_is_answered_with_that() {
 async fn a_connection_beyond_the_cap_is_answered_once_another_has_ended() {
     let node = Running::new(None).await;
     let path = node.second_socket();
-    let pace = Pace {
+    let pace = ClientLimits {
         deadline: Duration::from_secs(1),
         connections_max: 1,
-        ..Pace::default()
+        ..ClientLimits::default()
     };
     let _serving = node.serve(&path, own_user(), pace);
     let mut first = silent(&path);
@@ -552,7 +552,7 @@ async fn headers_are_read_up_to_their_cap_and_no_further() {
     let mut caller = Caller::connect(&node.home.socket()).await;
     let path = |bytes: usize| format!("/v1/records?prefix={}", "x".repeat(bytes));
     let (status, answer) = caller
-        .try_call("GET", &path(HEAD_MAX_BYTES - 1_024), "")
+        .try_call("GET", &path(REQUEST_HEAD_MAX_BYTES - 1_024), "")
         .await
         .unwrap();
     assert_eq!((status, &answer["error"]["id"]), (400, &json!("bad-path")));
@@ -561,7 +561,7 @@ async fn headers_are_read_up_to_their_cap_and_no_further() {
     let answer = tokio::task::spawn_blocking(move || {
         let head = format!(
             "GET /v1/status HTTP/1.1\r\nhost: allod\r\nx: {}",
-            "y".repeat(2 * HEAD_MAX_BYTES)
+            "y".repeat(2 * REQUEST_HEAD_MAX_BYTES)
         );
         let _ = stream.write_all(head.as_bytes());
         let mut answer = String::new();
@@ -584,9 +584,9 @@ async fn a_body_without_an_announced_length_is_capped_too_and_so_is_a_file() {
     let _serving = node.serve(
         &path,
         own_user(),
-        Pace {
+        ClientLimits {
             file_max_bytes,
-            ..Pace::default()
+            ..ClientLimits::default()
         },
     );
 
@@ -912,7 +912,7 @@ async fn stop_answers_when_all_is_closed_and_leaves_no_socket() {
         script,
         daemon,
     } = Running::new(None).await;
-    let running = tokio::spawn(daemon.until(std::future::pending()));
+    let running = tokio::spawn(daemon.run_until(std::future::pending()));
     let mut watching = Caller::connect(&home.socket())
         .await
         .stream("/v1/watch", None)
@@ -931,7 +931,7 @@ async fn stop_answers_when_all_is_closed_and_leaves_no_socket() {
     );
     assert_eq!(
         timeout(PATIENCE, running).await.unwrap().unwrap(),
-        Ok(Farewell::Asked)
+        Ok(ShutdownCause::Requested)
     );
     assert!(!home.socket().exists());
     home.start(&script, None).await;

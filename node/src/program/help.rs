@@ -11,7 +11,7 @@ use std::{
 };
 
 use allod_cli::terminal::{
-    error::{AtPath, CliError, Done},
+    error::{AtPath, CliError, CliResult},
     screen::{has_colour, lang, print_bytes},
 };
 use allod_messages::{Lang, Messages};
@@ -129,15 +129,15 @@ fn takes_name(arg: &Arg) -> bool {
 
 /// The whole command with its texts in that language.
 #[must_use]
-pub fn command(lang: Lang) -> Command {
+pub fn localized_command(lang: Lang) -> Command {
     let command = grammar();
     let messages = Messages::of(lang);
-    let template = overview(&COMMON, &command, messages);
+    let template = overview_template(&COMMON, &command, messages);
     let footer = ["help-other-commands", "help-first-steps", "help-exit-codes"]
         .map(|id| messages.text(id))
         .join("\n\n");
 
-    texts(command, "allod", messages)
+    localize(command, "allod", messages)
         .help_template(template)
         .after_help(footer)
         .subcommand_value_name(messages.text("help-value-command"))
@@ -148,31 +148,31 @@ pub fn command(lang: Lang) -> Command {
 /// Adds the texts to a top-level command and to its subcommands.
 fn localize_verb(verb: Command, messages: &Messages) -> Command {
     let name = verb.get_name().to_owned();
-    texts(verb, &name, messages)
+    localize(verb, &name, messages)
         .subcommand_help_heading(messages.text("help-heading-commands"))
         .mut_subcommands(|action| {
             let id = format!("{name}-{}", action.get_name());
-            texts(action, &id, messages)
+            localize(action, &id, messages)
         })
 }
 
-/// Like [`command`], with the details that `--help` and the manual add.
-pub fn long(lang: Lang) -> Command {
-    command(lang).mut_subcommands(|verb| {
+/// Like [`localized_command`], with the details that `--help` and the manual add.
+pub fn detailed_command(lang: Lang) -> Command {
+    localized_command(lang).mut_subcommands(|verb| {
         let after = after_help(verb.get_name(), Messages::of(lang));
         verb.after_long_help(after)
     })
 }
 
 /// Runs `help all`, which lists every command.
-pub(super) fn all() -> Done {
-    let all = command(lang());
-    let template = overview(&HEADINGS, &all, Messages::of(lang()));
+pub(super) fn print_all_commands() -> CliResult {
+    let all = localized_command(lang());
+    let template = overview_template(&HEADINGS, &all, Messages::of(lang()));
     print_help(&all.help_template(template).after_help(None).render_help())
 }
 
 /// Prints a help text, with its styles if the terminal takes them.
-pub(super) fn print_help(help: &StyledStr) -> Done {
+pub(super) fn print_help(help: &StyledStr) -> CliResult {
     let text = if has_colour() {
         help.ansi().to_string()
     } else {
@@ -183,16 +183,16 @@ pub(super) fn print_help(help: &StyledStr) -> Done {
 
 /// The template of a list of commands. Clap lists all commands under one heading, so each group is
 /// rendered by itself.
-fn overview(groups: &[Group], all: &Command, messages: &Messages) -> String {
+fn overview_template(groups: &[Group], all: &Command, messages: &Messages) -> String {
     let style = *Styles::default().get_header();
     let heading = |id: &str| format!("{style}{}:{style:#}", messages.text(id));
     let verbs = groups.iter().flat_map(|(_, verbs)| verbs.split(' '));
     let width = verbs
-        .map(|verb| names_of(verb, all).len())
+        .map(|verb| name_with_aliases(verb, all).len())
         .max()
         .unwrap_or_default();
     let row = |verb: &str| {
-        let names = names_of(verb, all);
+        let names = name_with_aliases(verb, all);
         Command::new(format!("{names:width$}")).about(messages.text(format!("help-{verb}")))
     };
 
@@ -214,7 +214,7 @@ fn overview(groups: &[Group], all: &Command, messages: &Messages) -> String {
 }
 
 /// A command's name with its aliases, such as `lend, grant`.
-fn names_of(verb: &str, all: &Command) -> String {
+fn name_with_aliases(verb: &str, all: &Command) -> String {
     let command = all
         .find_subcommand(verb)
         .expect("a test checks that the groups name only commands");
@@ -222,7 +222,7 @@ fn names_of(verb: &str, all: &Command) -> String {
 }
 
 /// Adds the catalogue's texts under this id to a command and to its arguments.
-fn texts(command: Command, id: &str, messages: &Messages) -> Command {
+fn localize(command: Command, id: &str, messages: &Messages) -> Command {
     let template = format!(
         "{{about-with-newline}}\n{} {{usage}}\n\n{{all-args}}{{after-help}}",
         messages.text("help-heading-usage")
@@ -299,22 +299,27 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
 }
 
 /// Runs `completions`, which prints a script for a shell.
-pub(super) fn completions(args: Completions) -> Done {
+pub(super) fn print_completions(args: Completions) -> CliResult {
     let mut script = Vec::new();
-    clap_complete::generate(args.shell, &mut command(lang()), "allod", &mut script);
+    clap_complete::generate(
+        args.shell,
+        &mut localized_command(lang()),
+        "allod",
+        &mut script,
+    );
     print_bytes(&script)
 }
 
 /// Runs `man`, which prints one page or writes all of them into a directory.
-pub(super) fn man(args: Man) -> Done {
-    let mut all = long(lang());
+pub(super) fn run_man(args: Man) -> CliResult {
+    let mut all = detailed_command(lang());
     all.build();
     if let Some(directory) = args.to {
-        return pages(&all, &directory, "allod");
+        return write_man_pages(&all, &directory, "allod");
     }
 
     let Some(verb) = &args.verb else {
-        return print_bytes(&render(all)?);
+        return print_bytes(&render_man_page(all)?);
     };
     let Some(found) = all.find_subcommand(verb) else {
         return Err(CliError::usage(msg!(
@@ -326,24 +331,24 @@ pub(super) fn man(args: Man) -> Done {
     let page = found
         .clone()
         .display_name(format!("allod-{}", found.get_name()));
-    print_bytes(&render(page)?)
+    print_bytes(&render_man_page(page)?)
 }
 
-fn render(page: Command) -> Done<Vec<u8>> {
+fn render_man_page(page: Command) -> CliResult<Vec<u8>> {
     let mut text = Vec::new();
     clap_mangen::Man::new(with_exit_codes(page, Messages::of(lang()))).render(&mut text)?;
     Ok(text)
 }
 
 /// Writes a command's man page, and for `allod` itself also those of its commands.
-fn pages(command: &Command, directory: &Path, name: &str) -> Done {
+fn write_man_pages(command: &Command, directory: &Path, name: &str) -> CliResult {
     let path = directory.join(format!("{name}.1"));
-    let page = render(command.clone().display_name(name.to_owned()))?;
+    let page = render_man_page(command.clone().display_name(name.to_owned()))?;
     fs::write(&path, page).at_path(&path)?;
 
     if name == "allod" {
         for verb in command.get_subcommands() {
-            pages(verb, directory, &format!("{name}-{}", verb.get_name()))?;
+            write_man_pages(verb, directory, &format!("{name}-{}", verb.get_name()))?;
         }
     }
     Ok(())
@@ -416,8 +421,8 @@ mod tests {
 
         for lang in Lang::iter() {
             let messages = Messages::of(lang);
-            let template = overview(&HEADINGS, &arguments, messages);
-            let help = command(lang)
+            let template = overview_template(&HEADINGS, &arguments, messages);
+            let help = localized_command(lang)
                 .help_template(template)
                 .render_help()
                 .to_string();
@@ -439,7 +444,7 @@ mod tests {
     #[test]
     fn the_short_list_has_the_main_job_and_says_where_the_other_commands_are() {
         for lang in Lang::iter() {
-            let help = command(lang).render_help().to_string();
+            let help = localized_command(lang).render_help().to_string();
             for names in [
                 "init",
                 "start",
@@ -488,7 +493,7 @@ mod tests {
     #[test]
     fn the_description_holds_together() {
         for lang in Lang::iter() {
-            command(lang).debug_assert();
+            localized_command(lang).debug_assert();
         }
     }
 
@@ -501,7 +506,7 @@ mod tests {
                 .map(ToString::to_string);
             after.is_some_and(|after| after.contains("130") && after.contains("mean failure"))
         };
-        let all = long(Lang::English);
+        let all = detailed_command(Lang::English);
         assert!(names_codes(&all));
 
         for verb in all.get_subcommands() {
@@ -527,7 +532,7 @@ mod tests {
 
     #[test]
     fn helping_with_set_warns_of_the_process_list_and_the_shells_history() {
-        let command = long(Lang::English);
+        let command = detailed_command(Lang::English);
         let after = command
             .find_subcommand("set")
             .unwrap()

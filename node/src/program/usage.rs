@@ -3,8 +3,8 @@
 use std::ffi::OsString;
 
 use allod_cli::terminal::{
-    error::{CliError, Done},
-    screen::{is_json, note},
+    error::{CliError, CliResult},
+    screen::{eprint_line, is_json},
 };
 use allod_messages::{Facts, Lang, Message};
 use clap::{
@@ -25,7 +25,7 @@ fn options(typed: &[OsString]) -> impl Iterator<Item = &str> {
 }
 
 /// Whether `--json` was given. This works even if the other arguments can't be parsed.
-pub fn names_json(typed: &[OsString]) -> bool {
+pub fn has_json_flag(typed: &[OsString]) -> bool {
     options(typed).any(|argument| argument == "--json")
 }
 
@@ -62,7 +62,7 @@ pub fn with_help_as_option(mut typed: Vec<OsString>) -> Vec<OsString> {
 }
 
 /// The language that `--lang` names, if it is supported.
-pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
+pub fn find_lang_option(typed: &[OsString]) -> Option<Lang> {
     let arguments: Vec<&str> = options(typed).collect();
     let with_equals = arguments
         .iter()
@@ -77,14 +77,17 @@ pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
 }
 
 /// Prints help, or converts clap's error into a [`CliError`].
-pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command) -> Done {
+pub fn handle_parse_error(error: &clap::Error, typed: &[OsString], command: &Command) -> CliResult {
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => print_help(&error.render()),
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if !is_json() => {
-            note(error.render().to_string().trim_end());
+            eprint_line(error.render().to_string().trim_end());
             Err(CliError::usage("cli-no-verb"))
         }
-        _ => Err(CliError::usage(explain(error, &help_of(typed, command)))),
+        _ => Err(CliError::usage(explain(
+            error,
+            &help_command(typed, command),
+        ))),
     }
 }
 
@@ -112,7 +115,7 @@ fn explain(error: &clap::Error, help: &str) -> Message {
         ErrorKind::MissingRequiredArgument if option.starts_with("--category <C|own>") => {
             msg!("companies-set-missing", ..facts)
         }
-        ErrorKind::MissingRequiredArgument => missing(&option, facts, help),
+        ErrorKind::MissingRequiredArgument => explain_missing_argument(&option, facts, help),
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
             explain_invalid_value(error, &option, facts, help)
         }
@@ -150,7 +153,7 @@ fn explain_invalid_value(error: &clap::Error, option: &str, facts: Facts, help: 
     if value.is_empty() {
         let is_positional = option.starts_with('<');
         return if is_positional {
-            missing(option, facts, help)
+            explain_missing_argument(option, facts, help)
         } else {
             msg!("cli-option-needs-value", ..facts)
         };
@@ -166,7 +169,7 @@ fn explain_invalid_value(error: &clap::Error, option: &str, facts: Facts, help: 
 }
 
 /// The error for a missing argument, with an example that includes it.
-fn missing(option: &str, facts: Facts, help: &str) -> Message {
+fn explain_missing_argument(option: &str, facts: Facts, help: &str) -> Message {
     // Clap names it as `<PATH[:TYPE][=VALUE]>`, `--purpose <PURPOSE>` or `<GRANT|PEER>`.
     let placeholder = option.split_once('<').map_or(option, |(_, value)| value);
     let what = placeholder
@@ -188,7 +191,7 @@ fn missing(option: &str, facts: Facts, help: &str) -> Message {
 }
 
 /// `allod COMMAND --help` for the command that was typed.
-fn help_of(typed: &[OsString], command: &Command) -> String {
+fn help_command(typed: &[OsString], command: &Command) -> String {
     let mut previous = "";
     for argument in options(typed) {
         let is_value = matches!(previous, "--home" | "--lang");

@@ -4,13 +4,13 @@ use std::path::Path;
 
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    kind::KindWord,
-    limits::GOODBYE,
+    kind::ConfiguredKind,
+    limits::SHUTDOWN_TIMEOUT,
 };
-use allod_daemon::not_listening;
+use allod_daemon::listen_failure;
 use allod_home::{
     config::{Ports, Settings},
-    disk_reserve::Reserve,
+    disk_reserve::DiskReserve,
 };
 use allod_network::{NetworkCommand, NetworkConfig, StartError};
 use allod_platform::{home::WithPath, rng};
@@ -24,7 +24,7 @@ use tokio::{
 pub fn network_config(settings: &Settings, listen: Vec<String>) -> NetworkConfig {
     NetworkConfig {
         listen,
-        carry_for_others: settings.carries(),
+        forwards_hints: settings.forwards_hints(),
         ..NetworkConfig::default()
     }
 }
@@ -56,18 +56,18 @@ pub fn start_network(
         };
         if listens_later {
             for address in &listen {
-                allod_network::ports::confirm(address)
-                    .map_err(|error| not_listening(error, kind))?;
+                allod_network::ports::check_listenable(address)
+                    .map_err(|error| listen_failure(error, kind))?;
             }
             initial.listen.clear();
         }
 
-        let may_retry = attempt < TRIES && kind == KindWord::Person;
+        let may_retry = attempt < TRIES && kind == ConfiguredKind::Person;
         match allod_network::start(initial, events.clone()) {
             Ok(network) => {
                 if ports != remembered || !Ports::is_saved(dir) {
                     // A shard's home has no disk reserve.
-                    let _released = (!listens_later).then(|| Reserve::of(dir).release(0));
+                    let _released = (!listens_later).then(|| DiskReserve::for_home(dir).release(0));
                     ports.save(dir).with_path(dir)?;
                 }
                 return Ok((network, listen));
@@ -80,7 +80,7 @@ pub fn start_network(
                     ports.forget(address);
                 }
             }
-            Err(error) => return Err(not_listening(error, kind)),
+            Err(error) => return Err(listen_failure(error, kind)),
         }
     }
 
@@ -90,17 +90,17 @@ pub fn start_network(
 
 /// Fills in the ports that the addresses leave open. A company keeps its port, which its customers
 /// know.
-fn assign_ports(ports: &mut Ports, addresses: &[String], kind: KindWord) -> Vec<String> {
+fn assign_ports(ports: &mut Ports, addresses: &[String], kind: ConfiguredKind) -> Vec<String> {
     match kind {
-        KindWord::Person => addresses
+        ConfiguredKind::Person => addresses
             .iter()
-            .map(|address| ports.choose(address))
+            .map(|address| ports.choose_free(address))
             .collect(),
-        KindWord::Vendor => {
-            let first_port = allod_network::ports::free(&mut rng());
+        ConfiguredKind::Company => {
+            let first_port = allod_network::ports::choose_free(&mut rng());
             addresses
                 .iter()
-                .map(|address| ports.keep(address, first_port))
+                .map(|address| ports.choose_fixed(address, first_port))
                 .collect()
         }
     }
@@ -115,5 +115,5 @@ pub async fn shut_down(network: &mpsc::Sender<NetworkCommand>) {
             let _ = closed.await;
         }
     };
-    let _ = timeout(GOODBYE, closing).await;
+    let _ = timeout(SHUTDOWN_TIMEOUT, closing).await;
 }

@@ -11,8 +11,12 @@ use allod_core::event_buffer::EventBuffer;
 use allod_messages::{Messages, plain};
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
-pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, locked: bool) {
-    let mut after = event_buffer.newest();
+pub async fn print_notices(
+    event_buffer: Arc<EventBuffer>,
+    messages: &'static Messages,
+    locked: bool,
+) {
+    let mut after = event_buffer.newest_number();
     let print =
         |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));
     if locked {
@@ -21,7 +25,7 @@ pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, l
 
     let _ = print(messages.text("run-stays")).await;
     loop {
-        let (number, asked) = event_buffer.next_of("asked", after).await;
+        let (number, asked) = event_buffer.wait_for("asked", after).await;
         after = number;
 
         let count = asked.selectors.len();

@@ -6,24 +6,24 @@ use std::{path::Path, sync::Arc, time::Duration};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
-    lease::Ended,
-    limits::GOODBYE,
+    lease::ShardEnd,
+    limits::SHUTDOWN_TIMEOUT,
 };
-use allod_daemon::{LISTENING_WITHIN, Node, node::with_keys, not_listening};
-use allod_home::{config::PostgresSettings, database, vault_file::Key};
+use allod_daemon::{LISTENING_WITHIN, Node, listen_failure, node::blocking_with_keys};
+use allod_home::{config::PostgresSettings, database, vault_file::VaultSecret};
 use allod_network::{NetworkCommand, StartError};
 use allod_platform::home::WithPath;
-use allod_store::postgres::{DatabaseError, Pace, Shard, Watched};
+use allod_store::postgres::{DatabaseError, LeaseTiming, Shard, WatchOutcome};
 use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
 
 /// The pause between two polls of the shard. A standby takes over this soon after a clean stop.
 const WATCH_EVERY: Duration = Duration::from_millis(500);
 /// How long a stopping node waits for its engine after the lease has lapsed.
-const ENGINE_AWAITED: Duration = Duration::from_secs(1);
+const ENGINE_STOP_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Connects to the database, and prepares to watch the shard. The caller holds the home's lock.
-pub async fn open(
+pub async fn open_shard(
     settings: &PostgresSettings,
     node: &str,
     home: &Path,
@@ -32,13 +32,14 @@ pub async fn open(
     let node = node.to_owned();
     let home = home.to_owned();
     blocking(move || {
-        if !database::open_to_others(&settings.url_file, &settings.secret_file).is_empty() {
+        if !database::files_readable_by_others(&settings.url_file, &settings.secret_file).is_empty()
+        {
             tracing::warn!("other users can read the file of the database's URL or of the secret");
         }
 
         let database = database::open(&settings)?;
-        database::confirm_own(&database, settings.shard, &node)?;
-        Ok(Shard::new(database, settings.shard, &home, Pace::default()).with_path(&home)?)
+        database::require_own_shard(&database, settings.shard, &node)?;
+        Ok(Shard::new(database, settings.shard, &home, LeaseTiming::default()).with_path(&home)?)
     })
     .await
 }
@@ -54,7 +55,7 @@ pub struct Takeover {
 impl Takeover {
     /// Takes over a shard that is free. Unless it may stand by, it waits out a dead writer, and
     /// calls `on_wait` when it begins to.
-    pub async fn at_start(
+    pub async fn try_at_start(
         &self,
         may_stand_by: bool,
         mut on_wait: Option<impl FnOnce()>,
@@ -62,13 +63,13 @@ impl Takeover {
         let shard = u64::from(self.shard.number());
         let mut is_announced = false;
         loop {
-            match self.watch().await? {
-                Watched::TakenOver(vault) => return self.serve(vault).await,
-                Watched::Unknown(error) => return Err(error.into()),
-                Watched::Filling => return Err(NodeRefusal::ShardFilling { shard }.into()),
-                Watched::Written | Watched::Still if may_stand_by => return Ok(()),
-                Watched::Written => return Err(NodeRefusal::ShardWritten { shard }.into()),
-                Watched::Still => {}
+            match self.poll_shard().await? {
+                WatchOutcome::TakenOver(vault) => return self.become_writer(vault).await,
+                WatchOutcome::Unknown(error) => return Err(error.into()),
+                WatchOutcome::Filling => return Err(NodeRefusal::ShardFilling { shard }.into()),
+                WatchOutcome::Written | WatchOutcome::Idle if may_stand_by => return Ok(()),
+                WatchOutcome::Written => return Err(NodeRefusal::ShardWritten { shard }.into()),
+                WatchOutcome::Idle => {}
             }
 
             if !is_announced {
@@ -85,7 +86,7 @@ impl Takeover {
     }
 
     /// Takes over when the writer is gone, and returns when the node must stop.
-    pub async fn until_lost(&self) -> Failure {
+    pub async fn run_until_lost(&self) -> Failure {
         if self.node.lease.is_standby()
             && let Err(failure) = self.stand_by().await
         {
@@ -95,12 +96,12 @@ impl Takeover {
         let mut is_listening = true;
         loop {
             let Some(unconfirmed) = self.shard.unconfirmed_for() else {
-                return self.shard.ended().unwrap_or(Ended::Stopped).into();
+                return self.shard.end_reason().unwrap_or(ShardEnd::Stopped).into();
             };
 
             // By now another node may serve. Customers who find this one's port open would not look
             // for that one.
-            let may_be_replaced = unconfirmed >= Pace::default().takeover;
+            let may_be_replaced = unconfirmed >= LeaseTiming::default().takeover;
             if is_listening && may_be_replaced {
                 is_listening = false;
                 let _ = self.node.network.send(NetworkCommand::Hide).await;
@@ -118,8 +119,8 @@ impl Takeover {
     pub async fn stop_engine(&self) -> bool {
         self.shard.give_up();
         let given_up = async {
-            self.node.lease.lapsed().await;
-            sleep(ENGINE_AWAITED).await;
+            self.node.lease.wait_until_lapsed().await;
+            sleep(ENGINE_STOP_TIMEOUT).await;
         };
         tokio::select! {
             () = self.node.engine.stop() => true,
@@ -132,11 +133,13 @@ impl Takeover {
         let mut was_unreachable = false;
         loop {
             sleep(WATCH_EVERY).await;
-            let is_unreachable = match self.watch().await? {
-                Watched::TakenOver(vault) => return self.serve(vault).await,
-                Watched::Unknown(error @ DatabaseError::Damaged(_)) => return Err(error.into()),
-                Watched::Unknown(_) => true,
-                Watched::Written | Watched::Still | Watched::Filling => false,
+            let is_unreachable = match self.poll_shard().await? {
+                WatchOutcome::TakenOver(vault) => return self.become_writer(vault).await,
+                WatchOutcome::Unknown(error @ DatabaseError::Damaged(_)) => {
+                    return Err(error.into());
+                }
+                WatchOutcome::Unknown(_) => true,
+                WatchOutcome::Written | WatchOutcome::Idle | WatchOutcome::Filling => false,
             };
 
             match (was_unreachable, is_unreachable) {
@@ -149,34 +152,34 @@ impl Takeover {
     }
 
     /// Reads the shard's state once, and takes it over if it is free.
-    async fn watch(&self) -> Result<Watched, Failure> {
+    async fn poll_shard(&self) -> Result<WatchOutcome, Failure> {
         let shard = Arc::clone(&self.shard);
-        let watched = blocking(move || Ok(shard.watch()?)).await?;
-        if !matches!(watched, Watched::Unknown(_)) {
-            self.node.lease.note_watched();
+        let watched = blocking(move || Ok(shard.try_take_over()?)).await?;
+        if !matches!(watched, WatchOutcome::Unknown(_)) {
+            self.node.lease.record_standby_contact();
         }
         Ok(watched)
     }
 
     /// Starts to serve as the shard's writer. It listens before it opens the engine, which needs
     /// its addresses for its first messages.
-    async fn serve(&self, vault: Zeroizing<Vec<u8>>) -> Result<(), Failure> {
+    async fn become_writer(&self, vault: Zeroizing<Vec<u8>>) -> Result<(), Failure> {
         let node = &self.node;
-        node.vault_file.take_over(vault);
+        node.vault_file.cache_bytes(vault);
         let file = Arc::clone(&node.vault_file);
-        let vault = with_keys(move || file.open(&Key::None)).await?;
+        let vault = blocking_with_keys(move || file.unlock(&VaultSecret::None)).await?;
 
         self.listen().await?;
         let has_all = |addresses: &[String]| addresses.len() >= self.listen.len();
-        node.listening.until(has_all, LISTENING_WITHIN).await;
+        node.listening.wait_until(has_all, LISTENING_WITHIN).await;
 
         let unlocked = node.engine.unlock((node.make_opener)(vault)).await;
         if let Err(failure) = unlocked {
             // If the shard was lost meanwhile, that is the cause.
-            return Err(self.shard.ended().map_or(failure, Failure::from));
+            return Err(self.shard.end_reason().map_or(failure, Failure::from));
         }
 
-        node.lease.begin();
+        node.lease.mark_writer();
         tracing::info!(
             shard = self.shard.number(),
             "this node is the shard's writer"
@@ -190,11 +193,11 @@ impl Takeover {
         let began = Instant::now();
         loop {
             match self.node.listen(self.listen.clone()).await? {
-                Err(StartError::PortTaken { .. }) if began.elapsed() < GOODBYE => {
+                Err(StartError::PortTaken { .. }) if began.elapsed() < SHUTDOWN_TIMEOUT => {
                     sleep(WATCH_EVERY / 2).await
                 }
                 outcome => {
-                    return outcome.map_err(|error| not_listening(error, self.node.settings.kind));
+                    return outcome.map_err(|error| listen_failure(error, self.node.settings.kind));
                 }
             }
         }

@@ -3,18 +3,18 @@
 use std::{path::Path, sync::Arc};
 
 use allod_core::{
-    disk_space::{DiskWatch, Space},
+    disk_space::{DiskSpace, DiskWatch},
     failure::{Failure, NodeRefusal},
     gate::{Gate, fingerprint},
 };
 use allod_crypto::{ProtectionKind, Vault};
-use allod_daemon::node::with_keys;
+use allod_daemon::node::blocking_with_keys;
 use allod_home::{
     config::{PostgresSettings, Settings},
-    disk_reserve::Reserve,
+    disk_reserve::DiskReserve,
     init,
     passphrase::PassphraseSources,
-    vault_file::{Key, VaultFile},
+    vault_file::{VaultFile, VaultSecret},
 };
 use allod_platform::{
     home::{Pinned, WithPath},
@@ -31,25 +31,25 @@ pub struct Storage {
     pub store: Box<dyn Store>,
     pub store_is_new: bool,
     /// The store's data file, if it is in the home.
-    pub place: Option<Pinned>,
+    pub store_file: Option<Pinned>,
     pub shard: Option<Arc<Shard>>,
     pub vault_file: Arc<VaultFile>,
     /// `None` on a locked start, and before a takeover.
     pub vault: Option<Vault>,
     pub gate: Arc<Gate>,
-    pub room: DiskWatch,
-    pub reserve: Reserve,
+    pub disk_watch: DiskWatch,
+    pub reserve: DiskReserve,
 }
 
 impl Storage {
     /// Opens the home's own store, and its vault unless the start is `locked`.
-    pub async fn in_home(
+    pub async fn open_in_home(
         dir: &Path,
         settings: &Settings,
         passphrase: PassphraseSources,
         locked: bool,
     ) -> Result<Self, Failure> {
-        let vault_file = Arc::new(VaultFile::of(dir));
+        let vault_file = Arc::new(VaultFile::for_home(dir));
         let protection = vault_file.read()?.protection();
         // A vault without a passphrase is always opened.
         let locked = locked && protection != ProtectionKind::None;
@@ -57,10 +57,10 @@ impl Storage {
         let key = if locked {
             None
         } else {
-            Some(passphrase.key(protection)?)
+            Some(passphrase.obtain_key(protection)?)
         };
 
-        let Opened {
+        let OpenedStore {
             vault,
             store,
             store_is_new,
@@ -68,7 +68,7 @@ impl Storage {
             let file = Arc::clone(&vault_file);
             let settings = settings.clone();
             let dir = dir.to_owned();
-            with_keys(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
+            blocking_with_keys(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
         };
 
         let vault_fingerprint = vault
@@ -76,55 +76,55 @@ impl Storage {
             .map(|vault| fingerprint(vault).into())
             .unwrap_or_default();
         let gate = Arc::new(Gate {
-            vault: vault_fingerprint,
-            from_file: from_file.into(),
+            vault_fingerprint,
+            is_passphrase_from_file: from_file.into(),
             ..Gate::default()
         });
-        gate.follow(&*store)?;
+        gate.reload(&*store)?;
 
-        let store_file = allod_store::place(settings.store.engine, &dir.join(init::STORE));
+        let store_file = allod_store::pin_data_file(settings.store.engine, &dir.join(init::STORE));
         let store_file = Some(store_file.with_path(dir)?);
         let watched_dir = dir.to_owned();
-        let room = DiskWatch::new(move || Space::under(&watched_dir));
-        let reserve = Reserve::of(dir);
+        let room = DiskWatch::new(move || DiskSpace::measure(&watched_dir));
+        let reserve = DiskReserve::for_home(dir);
 
         Ok(Self {
             store,
             store_is_new,
-            place: store_file,
+            store_file,
             shard: None,
             vault_file,
             vault,
             gate,
-            room,
+            disk_watch: room,
             reserve,
         })
     }
 
     /// Connects to the database, and reads no row yet. The home's disk holds no rows, so its free
     /// space limits nothing.
-    pub async fn in_database(
+    pub async fn open_in_database(
         dir: &Path,
         settings: &Settings,
         postgres: &PostgresSettings,
     ) -> Result<Self, Failure> {
-        let shard = super::shard::open(postgres, &settings.node, dir).await?;
+        let shard = super::shard::open_shard(postgres, &settings.node, dir).await?;
         Ok(Self {
             store: Box::new(PostgresStore::new(Arc::clone(&shard))),
             store_is_new: false,
-            place: None,
+            store_file: None,
             vault_file: Arc::new(VaultFile::in_database(dir, Arc::clone(&shard))),
             shard: Some(shard),
             vault: None,
             gate: Arc::default(),
-            room: DiskWatch::new(|| None),
-            reserve: Reserve::none(),
+            disk_watch: DiskWatch::new(|| None),
+            reserve: DiskReserve::disabled(),
         })
     }
 }
 
 /// The open store, and the vault if a key was given.
-struct Opened {
+struct OpenedStore {
     vault: Option<Vault>,
     store: Box<dyn Store>,
     store_is_new: bool,
@@ -134,26 +134,26 @@ struct Opened {
 /// later reported instead of recreated.
 fn open_store(
     file: &VaultFile,
-    key: Option<&Key>,
+    key: Option<&VaultSecret>,
     settings: &Settings,
     dir: &Path,
-) -> Result<Opened, Failure> {
+) -> Result<OpenedStore, Failure> {
     let engine = settings.store.engine;
     let store_dir = dir.join(init::STORE);
-    settings.confirm_engine(dir)?;
+    settings.require_matching_engine(dir)?;
     let open = |must_exist| open_using_reserve(settings, dir, must_exist);
 
     let Some(key) = key else {
         let store_is_new = allod_store::is_absent(engine, &store_dir);
         file.recreate_if_removed()?;
-        return Ok(Opened {
+        return Ok(OpenedStore {
             vault: None,
             store: open(!store_is_new)?,
             store_is_new,
         });
     };
 
-    let mut vault = file.open(key)?;
+    let mut vault = file.unlock(key)?;
     let store = open(vault.store_created())?;
     if !vault.store_created() {
         vault.set_store_created();
@@ -161,7 +161,7 @@ fn open_store(
     }
 
     file.recreate_if_removed()?;
-    Ok(Opened {
+    Ok(OpenedStore {
         vault: Some(vault),
         store,
         store_is_new: false,
@@ -185,7 +185,7 @@ fn open_using_reserve(
 
     for _ in 0..ATTEMPTS {
         let snapshot_bytes = allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE;
-        let _released = Reserve::of(dir).release(snapshot_bytes);
+        let _released = DiskReserve::for_home(dir).release(snapshot_bytes);
         match allod_store::open(settings.store.engine, &store_dir, if_missing) {
             Err(StoreFault::Full) => {}
             outcome => return outcome.map_err(start_failure),

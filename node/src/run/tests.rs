@@ -2,11 +2,11 @@
 
 use std::{collections::BTreeMap, fs, path::Path, sync::Arc, time::Duration};
 
-use allod_core::kind::KindWord;
+use allod_core::kind::ConfiguredKind;
 use allod_crypto::ProtectionKind;
 use allod_home::{
     RestoreOptions, restore,
-    vault_file::{self, Key},
+    vault_file::{self, VaultSecret},
 };
 use allod_protocol::{
     model::refusal::{Code, Fact},
@@ -25,7 +25,7 @@ fn script() -> Arc<Script> {
     Arc::default()
 }
 
-async fn refused(parts: Parts) -> Failure {
+async fn refused(parts: DaemonConfig) -> Failure {
     timeout(PATIENCE, Daemon::start(parts))
         .await
         .unwrap()
@@ -34,10 +34,10 @@ async fn refused(parts: Parts) -> Failure {
 }
 
 async fn stopped(daemon: Daemon) {
-    let told = daemon.until(async { Farewell::Terminated });
+    let told = daemon.run_until(async { ShutdownCause::Terminated });
     assert_eq!(
         timeout(PATIENCE, told).await.unwrap(),
-        Ok(Farewell::Terminated)
+        Ok(ShutdownCause::Terminated)
     );
 }
 
@@ -62,13 +62,13 @@ fn hints_of_others_are_carried_where_the_settings_say_so_and_nowhere_else() {
     let mut settings = Settings::new(
         "0123abcd".to_owned(),
         "alice".to_owned(),
-        KindWord::Person,
+        ConfiguredKind::Person,
         0,
     );
     for carries in [false, true] {
         settings.carry = Some(carries);
         assert_eq!(
-            network_config(&settings, Vec::new()).carry_for_others,
+            network_config(&settings, Vec::new()).forwards_hints,
             carries
         );
     }
@@ -131,7 +131,7 @@ async fn no_home_and_half_a_home_are_told_apart() {
     let mut parts = home.parts(&script(), None);
     parts.home = home.dir().join("elsewhere");
     let failure = refused(parts).await;
-    assert_eq!((failure.id, failure.code.exit()), ("node-no-home", 4));
+    assert_eq!((failure.id, failure.code.exit_code()), ("node-no-home", 4));
     fs::write(home.dir().join("unfinished"), "").unwrap();
     assert_eq!(
         refused(home.parts(&script(), None)).await.id,
@@ -154,10 +154,13 @@ async fn a_home_that_others_may_enter_is_refused() {
 async fn a_passphrase_is_needed_and_must_be_right() {
     let home = TestHome::new(Some("open sesame"));
     let failure = refused(home.parts(&script(), None)).await;
-    assert_eq!((failure.id, failure.code.exit()), ("node-no-passphrase", 6));
+    assert_eq!(
+        (failure.id, failure.code.exit_code()),
+        ("node-no-passphrase", 6)
+    );
     let failure = refused(home.parts(&script(), Some("open barley"))).await;
     assert_eq!(
-        (failure.id, failure.code.exit()),
+        (failure.id, failure.code.exit_code()),
         ("node-wrong-passphrase", 6)
     );
     stopped(home.start(&script(), Some("open sesame\n")).await).await;
@@ -187,11 +190,11 @@ async fn what_a_killed_daemon_left_behind_is_no_hindrance() {
 async fn a_restarted_node_listens_where_it_did() {
     let home = TestHome::new(None);
     let first = home.start(&script(), None).await;
-    let addresses = first.node().listening();
+    let addresses = first.node().bound_addresses();
     assert_eq!(addresses.len(), 1);
     stopped(first).await;
     let second = home.start(&script(), None).await;
-    assert_eq!(second.node().listening(), addresses);
+    assert_eq!(second.node().bound_addresses(), addresses);
     stopped(second).await;
 }
 
@@ -208,13 +211,16 @@ async fn settings_that_name_another_engine_are_told_from_damage() {
     )
     .unwrap();
     let failure = refused(home.parts(&script(), None)).await;
-    assert_eq!((failure.id, failure.code.exit()), ("node-other-store", 2));
+    assert_eq!(
+        (failure.id, failure.code.exit_code()),
+        ("node-other-store", 2)
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() {
     let home = TestHome::new(Some("open sesame"));
-    let locked = || Parts {
+    let locked = || DaemonConfig {
         locked: true,
         passphrase: PassphraseSources {
             file: None,
@@ -222,12 +228,12 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
         },
         ..home.parts(&script(), None)
     };
-    let key = || Key::Passphrase("open sesame".to_owned().into());
+    let key = || VaultSecret::Passphrase("open sesame".to_owned().into());
 
     // This also holds at the first start, when there is no store yet.
     for _ in 0..2 {
         let daemon = Daemon::start(locked()).await.unwrap();
-        let is_locked = async || daemon.node().engine.store().await.unwrap().locked;
+        let is_locked = async || daemon.node().engine.store_state().await.unwrap().locked;
         assert!(is_locked().await);
         daemon.node().unlock(key()).await.unwrap();
         assert!(!is_locked().await);
@@ -250,7 +256,10 @@ async fn a_store_that_is_gone_is_damage_and_not_a_new_store() {
     stopped(home.start(&script(), None).await).await;
     fs::remove_dir_all(home.dir().join(init::STORE)).unwrap();
     let failure = refused(home.parts(&script(), None)).await;
-    assert_eq!((failure.id, failure.code.exit()), ("node-store-damaged", 7));
+    assert_eq!(
+        (failure.id, failure.code.exit_code()),
+        ("node-store-damaged", 7)
+    );
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -272,7 +281,9 @@ async fn whoever_hears_that_a_node_has_stopped_finds_its_store_closed() {
     let home = TestHome::new(None);
     let daemon = home.start(&script(), None).await;
     daemon.node().engine.stop().await;
-    assert!(allod_store::ended_cleanly(&home.dir().join(init::STORE)));
+    assert!(allod_store::was_closed_cleanly(
+        &home.dir().join(init::STORE)
+    ));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -315,7 +326,7 @@ async fn a_vault_that_is_gone_or_damaged_is_said_to_be() {
 
     fs::remove_file(&vault).unwrap();
     let failure = refused(home.parts(&script(), None)).await;
-    assert_eq!((failure.id, failure.code.exit()), ("node-no-vault", 7));
+    assert_eq!((failure.id, failure.code.exit_code()), ("node-no-vault", 7));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -324,7 +335,10 @@ async fn an_address_that_is_none_is_refused() {
     let mut parts = home.parts(&script(), None);
     parts.listen = vec!["127.0.0.1:80".to_owned()];
     let failure = refused(parts).await;
-    assert_eq!((failure.id, failure.code.exit()), ("node-bad-listen", 2));
+    assert_eq!(
+        (failure.id, failure.code.exit_code()),
+        ("node-bad-listen", 2)
+    );
     stopped(home.start(&script(), None).await).await;
 }
 
@@ -333,7 +347,7 @@ async fn the_first_line_says_where_the_node_is() {
     let home = TestHome::new(None);
     let daemon = home.start(&script(), None).await;
     let mut out = Vec::new();
-    say_ready(&daemon, true, Lang::English, &mut out).unwrap();
+    print_ready(&daemon, true, Lang::English, &mut out).unwrap();
     let line: serde_json::Value = serde_json::from_slice(&out).unwrap();
     assert_eq!(line["ready"], true);
     assert_eq!(line["socket"], home.socket().display().to_string());
@@ -417,11 +431,14 @@ async fn a_node_whose_store_is_gone_from_its_place_stops() {
     let store = home.dir().join(init::STORE);
     let away = home.dir().join("away");
     fs::rename(&store, &away).unwrap();
-    let failure = timeout(PATIENCE, daemon.until(std::future::pending()))
+    let failure = timeout(PATIENCE, daemon.run_until(std::future::pending()))
         .await
         .unwrap()
         .unwrap_err();
-    assert_eq!((failure.id, failure.code.exit()), ("node-home-moved", 1));
+    assert_eq!(
+        (failure.id, failure.code.exit_code()),
+        ("node-home-moved", 1)
+    );
 
     // The shutdown must not have recreated the store.
     assert!(!store.exists());
@@ -441,11 +458,11 @@ async fn a_vault_that_was_removed_under_a_running_node_comes_back() {
         while !vault.exists() {
             tokio::task::yield_now().await;
         }
-        Farewell::Terminated
+        ShutdownCause::Terminated
     };
     assert_eq!(
-        timeout(PATIENCE, daemon.until(back)).await.unwrap(),
-        Ok(Farewell::Terminated)
+        timeout(PATIENCE, daemon.run_until(back)).await.unwrap(),
+        Ok(ShutdownCause::Terminated)
     );
     assert_eq!(fs::read(&vault).unwrap(), before);
     stopped(home.start(&script(), Some("open sesame")).await).await;
@@ -462,7 +479,7 @@ async fn a_node_that_cannot_write_its_last_words_does_not_say_that_all_is_well()
             if asked {
                 std::future::pending().await
             } else {
-                Farewell::Terminated
+                ShutdownCause::Terminated
             }
         };
         let socket = home.socket();
@@ -474,10 +491,11 @@ async fn a_node_that_cannot_write_its_last_words_does_not_say_that_all_is_well()
                 (0, Default::default())
             }
         };
-        let (ended, (status, said)) =
-            timeout(PATIENCE, async { tokio::join!(daemon.until(told), stop) })
-                .await
-                .unwrap();
+        let (ended, (status, said)) = timeout(PATIENCE, async {
+            tokio::join!(daemon.run_until(told), stop)
+        })
+        .await
+        .unwrap();
         assert_eq!(ended.unwrap_err().id, "node-stopped-full");
 
         if asked {
@@ -495,11 +513,11 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     let daemon = home.start(&script(), Some("the first one")).await;
     let node = daemon.node();
     node.lock().await.unwrap();
-    let typed = |text: &str| Key::Passphrase(text.to_owned().into());
+    let typed = |text: &str| VaultSecret::Passphrase(text.to_owned().into());
 
     // A phrase opens the vault at once, and a passphrase takes a while. Without the mutex the
     // engine would get the old vault.
-    let phrase = Key::Phrase(home.phrase.clone().into());
+    let phrase = VaultSecret::Phrase(home.phrase.clone().into());
     let changing = node.change_passphrase(phrase, Some("the second one".to_owned().into()));
     let (changed, _) = tokio::join!(changing, node.unlock(typed("the first one")));
     changed.unwrap();
@@ -514,13 +532,13 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     node.engine.run(command::Status {}).await.unwrap();
     assert_eq!(
         node.vault_file
-            .open(&typed("the first one"))
+            .unlock(&typed("the first one"))
             .err()
             .unwrap()
             .id,
         "node-wrong-passphrase"
     );
-    node.vault_file.open(&typed("the second one")).unwrap();
+    node.vault_file.unlock(&typed("the second one")).unwrap();
     stopped(daemon).await;
 }
 
@@ -531,8 +549,9 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
     let node = daemon.node();
     node.lock().await.unwrap();
     let new = Some("the second one".to_owned().into());
-    let changing =
-        node.to_its_end(|node| async move { node.change_passphrase(Key::None, new).await });
+    let changing = node.run_to_completion(|node| async move {
+        node.change_passphrase(VaultSecret::None, new).await
+    });
     assert!(
         timeout(Duration::ZERO, changing).await.is_err(),
         "it takes a while"
@@ -546,7 +565,7 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
     timeout(PATIENCE, changed).await.expect(
         "else what is left of it could replace the vault of an engine that was opened since",
     );
-    node.unlock(Key::Passphrase("the second one".to_owned().into()))
+    node.unlock(VaultSecret::Passphrase("the second one".to_owned().into()))
         .await
         .unwrap();
     stopped(daemon).await;
@@ -579,7 +598,7 @@ async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
         restore(restore::read_backup(made.file, "backup").unwrap(), options).unwrap();
     assert_eq!(restored.name, "alice");
     assert!(
-        Settings::load(&other).unwrap().carries(),
+        Settings::load(&other).unwrap().forwards_hints(),
         "what its owner said of hints is forgotten"
     );
 

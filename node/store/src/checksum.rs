@@ -7,19 +7,19 @@ use sha2::{Digest, Sha256};
 
 /// The number of rows and the sum of their digests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Content {
+pub(super) struct Checksum {
     rows: u64,
     sum: u128,
 }
 
-impl Content {
+impl Checksum {
     pub(super) fn add(&mut self, key: &[u8], value: &[u8]) {
         self.rows = self.rows.wrapping_add(1);
         self.sum = self.sum.wrapping_add(digest(key, value));
     }
 
     /// Removes a row. If that row was never added, the next full scan fails.
-    pub(super) fn take(&mut self, key: &[u8], value: &[u8]) {
+    pub(super) fn remove(&mut self, key: &[u8], value: &[u8]) {
         self.rows = self.rows.wrapping_sub(1);
         self.sum = self.sum.wrapping_sub(digest(key, value));
     }
@@ -59,8 +59,8 @@ fn digest(key: &[u8], value: &[u8]) -> u128 {
 mod tests {
     use super::*;
 
-    fn of(rows: &[(&[u8], &[u8])]) -> Content {
-        let mut content = Content::default();
+    fn of(rows: &[(&[u8], &[u8])]) -> Checksum {
+        let mut content = Checksum::default();
         rows.iter()
             .for_each(|(key, stored)| content.add(key, stored));
         content
@@ -82,15 +82,15 @@ mod tests {
     #[test]
     fn what_is_taken_away_leaves_nothing() {
         let mut content = of(&[(b"a", b"1"), (b"b", b"2")]);
-        content.take(b"a", b"1");
+        content.remove(b"a", b"1");
         assert_eq!(content, of(&[(b"b", b"2")]));
-        content.take(b"b", b"1");
-        assert_ne!(content, Content::default());
+        content.remove(b"b", b"1");
+        assert_ne!(content, Checksum::default());
     }
 
     #[test]
     fn it_is_read_back() {
         let content = of(&[(b"a", b"1")]);
-        assert_eq!(Content::from_bytes(&content.to_bytes()), content);
+        assert_eq!(Checksum::from_bytes(&content.to_bytes()), content);
     }
 }

@@ -24,72 +24,75 @@ const SLOT_BYTES: usize = 16;
 #[derive(Debug)]
 pub(super) struct CommitCount {
     file: File,
-    at_least: u64,
+    lower_bound: u64,
 }
 
 impl CommitCount {
     /// Opens or creates the count in `dir`. The caller syncs the directory.
     pub(super) fn open(dir: &Path) -> io::Result<Self> {
         let path = dir.join(FILE);
-        let content = stored(dir)?;
-        let at_least = highest(&content);
+        let content = read_file(dir)?;
+        let at_least = highest_count(&content);
         let file = file::private().open(&path)?;
         if content.len() != 2 * SLOT_BYTES {
             // The space is allocated now, since the disk may be full later.
             file.set_len(0)?;
-            file.write_all_at(&[slot(at_least), slot(at_least)].concat(), 0)?;
+            file.write_all_at(&[encode_slot(at_least), encode_slot(at_least)].concat(), 0)?;
             file.sync_all()?;
         }
-        Ok(Self { file, at_least })
+        Ok(Self {
+            file,
+            lower_bound: at_least,
+        })
     }
 
     /// A lower bound on the number of commits at the time of opening.
-    pub(super) fn at_least(&self) -> u64 {
-        self.at_least
+    pub(super) fn lower_bound(&self) -> u64 {
+        self.lower_bound
     }
 
     /// Records the number of commits. The last of them must be durable.
-    pub(super) fn count(&self, commits: u64) -> io::Result<()> {
+    pub(super) fn record(&self, commits: u64) -> io::Result<()> {
         self.file
-            .write_all_at(&slot(commits), (commits % 2) * SLOT_BYTES as u64)
+            .write_all_at(&encode_slot(commits), (commits % 2) * SLOT_BYTES as u64)
     }
 }
 
 /// Whether it is certain that no commit was ever counted in `dir`. A damaged count does not prove
 /// that.
-pub(super) fn counts_nothing(dir: &Path) -> io::Result<bool> {
+pub(super) fn is_certainly_zero(dir: &Path) -> io::Result<bool> {
     // After a crash the file may be short, or have its length but only zeros.
     let is_unwritten =
-        |piece: &[u8]| slot(0).starts_with(piece) || piece.iter().all(|byte| *byte == 0);
-    Ok(stored(dir)?.chunks(SLOT_BYTES).all(is_unwritten))
+        |piece: &[u8]| encode_slot(0).starts_with(piece) || piece.iter().all(|byte| *byte == 0);
+    Ok(read_file(dir)?.chunks(SLOT_BYTES).all(is_unwritten))
 }
 
 /// How many commits were counted in `dir`, or 0 if the count is missing or damaged.
-pub(super) fn at_least(dir: &Path) -> io::Result<u64> {
-    Ok(highest(&stored(dir)?))
+pub(super) fn read_lower_bound(dir: &Path) -> io::Result<u64> {
+    Ok(highest_count(&read_file(dir)?))
 }
 
-fn highest(content: &[u8]) -> u64 {
+fn highest_count(content: &[u8]) -> u64 {
     content
         .chunks(SLOT_BYTES)
         .take(2)
-        .filter_map(read_slot)
+        .filter_map(decode_slot)
         .max()
         .unwrap_or(0)
 }
 
-fn stored(dir: &Path) -> io::Result<Vec<u8>> {
+fn read_file(dir: &Path) -> io::Result<Vec<u8>> {
     Ok(allod_platform::home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default())
 }
 
-fn slot(commits: u64) -> [u8; SLOT_BYTES] {
+fn encode_slot(commits: u64) -> [u8; SLOT_BYTES] {
     let mut slot = [0; SLOT_BYTES];
     slot[..8].copy_from_slice(&commits.to_be_bytes());
     slot[8..].copy_from_slice(&(!commits).to_be_bytes());
     slot
 }
 
-fn read_slot(slot: &[u8]) -> Option<u64> {
+fn decode_slot(slot: &[u8]) -> Option<u64> {
     let (count, complement) = slot.split_at_checked(8)?;
     let count = u64::from_be_bytes(count.try_into().ok()?);
     let complement = u64::from_be_bytes(complement.try_into().ok()?);
@@ -107,13 +110,16 @@ mod tests {
     #[test]
     fn the_highest_count_is_found_again() {
         let dir = tempfile::tempdir().unwrap();
-        assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), 0);
+        assert_eq!(CommitCount::open(dir.path()).unwrap().lower_bound(), 0);
         for commits in 1..20 {
             CommitCount::open(dir.path())
                 .unwrap()
-                .count(commits)
+                .record(commits)
                 .unwrap();
-            assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), commits);
+            assert_eq!(
+                CommitCount::open(dir.path()).unwrap().lower_bound(),
+                commits
+            );
         }
     }
 
@@ -121,7 +127,7 @@ mod tests {
     fn only_a_count_that_was_never_used_counts_nothing() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join(FILE);
-        assert!(counts_nothing(dir.path()).unwrap());
+        assert!(is_certainly_zero(dir.path()).unwrap());
 
         let commit_count = CommitCount::open(dir.path()).unwrap();
         let begun = fs::read(&path).unwrap();
@@ -130,24 +136,24 @@ mod tests {
             .chain([vec![0; begun.len()]])
         {
             fs::write(&path, &written).unwrap();
-            assert!(counts_nothing(dir.path()).unwrap(), "{written:?}");
+            assert!(is_certainly_zero(dir.path()).unwrap(), "{written:?}");
         }
 
         fs::write(&path, &begun).unwrap();
-        commit_count.count(1).unwrap();
-        assert!(!counts_nothing(dir.path()).unwrap());
+        commit_count.record(1).unwrap();
+        assert!(!is_certainly_zero(dir.path()).unwrap());
 
         // Damage to both slots does not prove that the store was always empty.
         fs::write(&path, vec![7; begun.len()]).unwrap();
-        assert!(!counts_nothing(dir.path()).unwrap());
+        assert!(!is_certainly_zero(dir.path()).unwrap());
     }
 
     #[test]
     fn a_torn_slot_leaves_the_one_before() {
         let dir = tempfile::tempdir().unwrap();
         let commit_count = CommitCount::open(dir.path()).unwrap();
-        commit_count.count(6).unwrap();
-        commit_count.count(7).unwrap();
+        commit_count.record(6).unwrap();
+        commit_count.record(7).unwrap();
         let path = dir.path().join(FILE);
         let whole = fs::read(&path).unwrap();
         for byte in SLOT_BYTES..2 * SLOT_BYTES {
@@ -155,7 +161,7 @@ mod tests {
             torn[byte] ^= 0x10;
             fs::write(&path, torn).unwrap();
             assert_eq!(
-                CommitCount::open(dir.path()).unwrap().at_least(),
+                CommitCount::open(dir.path()).unwrap().lower_bound(),
                 6,
                 "{byte}"
             );
@@ -165,14 +171,14 @@ mod tests {
     #[test]
     fn a_count_of_another_length_is_begun_again_with_what_it_says() {
         let dir = tempfile::tempdir().unwrap();
-        CommitCount::open(dir.path()).unwrap().count(8).unwrap();
+        CommitCount::open(dir.path()).unwrap().record(8).unwrap();
         let path = dir.path().join(FILE);
         let whole = fs::read(&path).unwrap();
         for length in 0..whole.len() {
             fs::write(&path, &whole[..length]).unwrap();
             let expected = if length >= SLOT_BYTES { 8 } else { 0 };
             assert_eq!(
-                CommitCount::open(dir.path()).unwrap().at_least(),
+                CommitCount::open(dir.path()).unwrap().lower_bound(),
                 expected,
                 "{length}"
             );

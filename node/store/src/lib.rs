@@ -41,7 +41,7 @@ use allod_protocol::step::store::{Store, StoreFault};
 use serde::{Deserialize, Serialize};
 
 pub use allod_core::memory_store::MemoryStore;
-use allod_core::memory_store::{refuse_reserved, scan_start};
+use allod_core::memory_store::{assert_no_reserved_keys, scan_start};
 
 /// How often, and how far apart, opening a locked file is retried. That is a second in all.
 const LOCK_RETRIES: usize = 40;
@@ -110,18 +110,18 @@ pub fn open(
     if_missing: IfMissing,
 ) -> Result<Box<dyn Store>, StoreFault> {
     if if_missing == IfMissing::Fail {
-        confirm_exists(engine, dir)?;
+        require_data_file(engine, dir)?;
         return open_engine(engine, dir, if_missing);
     }
 
-    let to_fault = |error: io::Error| fault_of(&error);
+    let to_fault = |error: io::Error| io_fault(&error);
     allod_platform::home::create_directory(dir).map_err(to_fault)?;
     let was_never_used =
-        commit_count::counts_nothing(dir).map_err(to_fault)? && !ended_cleanly(dir);
+        commit_count::is_certainly_zero(dir).map_err(to_fault)? && !was_closed_cleanly(dir);
     match open_engine(engine, dir, if_missing) {
         // An interrupted first start leaves files that the engine cannot open.
         Err(StoreFault::Damaged { .. }) if was_never_used => {
-            clear(dir).map_err(to_fault)?;
+            empty_directory(dir).map_err(to_fault)?;
             open_engine(engine, dir, if_missing)
         }
         opened => opened,
@@ -147,7 +147,7 @@ pub fn is_absent(engine: EngineName, dir: &Path) -> bool {
 
 /// Returns the other engine if the store in `dir` belongs to that one.
 #[must_use]
-pub fn kept_by_other(engine: EngineName, dir: &Path) -> Option<EngineName> {
+pub fn detect_other_engine(engine: EngineName, dir: &Path) -> Option<EngineName> {
     let other = engine.other();
     if is_absent(engine, dir) && !is_absent(other, dir) {
         Some(other)
@@ -157,11 +157,11 @@ pub fn kept_by_other(engine: EngineName, dir: &Path) -> Option<EngineName> {
 }
 
 /// Opens the store's data file, so that the caller can notice if it is moved.
-pub fn place(engine: EngineName, dir: &Path) -> io::Result<allod_platform::home::Pinned> {
-    allod_platform::home::Pinned::of(&dir.join(engine.data_file()))
+pub fn pin_data_file(engine: EngineName, dir: &Path) -> io::Result<allod_platform::home::Pinned> {
+    allod_platform::home::Pinned::open(&dir.join(engine.data_file()))
 }
 
-fn clear(dir: &Path) -> io::Result<()> {
+fn empty_directory(dir: &Path) -> io::Result<()> {
     for entry in fs::read_dir(dir)? {
         allod_platform::home::remove(&entry?.path())?;
     }
@@ -170,7 +170,7 @@ fn clear(dir: &Path) -> io::Result<()> {
 
 /// Retries while the engine's file is locked. A forked child holds our locks until it calls exec.
 /// No other node can have the store, because the home has its own lock.
-fn past_the_lock<T, E>(
+fn retry_while_locked<T, E>(
     mut open: impl FnMut() -> Result<T, E>,
     is_locked: impl Fn(&E) -> bool,
 ) -> Result<T, E> {
@@ -186,15 +186,15 @@ fn past_the_lock<T, E>(
 /// Whether the store in `dir` was closed cleanly. Call this before opening it, which removes the
 /// shutdown mark.
 #[must_use]
-pub fn ended_cleanly(dir: &Path) -> bool {
+pub fn was_closed_cleanly(dir: &Path) -> bool {
     matches!(shutdown_mark::read(dir), Ok(Some(_)))
 }
 
 /// Fails if the data file is missing or empty. The engines would take it for a new store and
 /// silently lose everything.
-fn confirm_exists(engine: EngineName, dir: &Path) -> Result<(), StoreFault> {
+fn require_data_file(engine: EngineName, dir: &Path) -> Result<(), StoreFault> {
     let metadata = allod_platform::home::if_found(fs::metadata(dir.join(engine.data_file())))
-        .map_err(|error| fault_of(&error))?;
+        .map_err(|error| io_fault(&error))?;
     match metadata {
         Some(file) if file.len() == 0 => {
             Err(damaged(&format!("the file of the {engine} store is empty")))
@@ -211,7 +211,7 @@ fn damaged(detail: &str) -> StoreFault {
 }
 
 /// Classifies an I/O error.
-fn fault_of(error: &io::Error) -> StoreFault {
+fn io_fault(error: &io::Error) -> StoreFault {
     match error.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => StoreFault::Full,
         io::ErrorKind::InvalidData | io::ErrorKind::UnexpectedEof => StoreFault::Damaged {
@@ -240,7 +240,7 @@ pub fn size_of_files_bytes(dir: &Path) -> u64 {
 
 /// Takes rows while their keys begin with `prefix`. Errors are passed on, or the listing would look
 /// complete.
-fn beginning_with<R>(
+fn take_while_prefixed<R>(
     prefix: &[u8],
     rows: impl Iterator<Item = Result<R, StoreFault>>,
     key: impl Fn(&R) -> &[u8],

@@ -1,9 +1,9 @@
 //! Catches panics of the store engines, and keeps a failed engine from being used again.
 //!
 //! The engines assert on their files, so damage shows as a panic on our thread or one of theirs.
-//! [`Health`] turns it into a [`StoreFault`] and returns the first fault for all later calls, since
-//! the engine's memory may no longer match the disk. Panic messages may quote rows, so the fault
-//! names only the source location.
+//! [`PanicGuard`] turns it into a [`StoreFault`] and returns the first fault for all later calls,
+//! since the engine's memory may no longer match the disk. Panic messages may quote rows, so the
+//! fault names only the source location.
 
 use std::{
     cell::{Cell, OnceCell, RefCell},
@@ -22,15 +22,15 @@ thread_local! {
 }
 
 /// The prefix of sled's thread names.
-const SLED_THREADS: &str = "sled-";
+const SLED_THREAD_PREFIX: &str = "sled-";
 
 /// An engine's first fault, if any. All calls into the engine go through this.
 #[derive(Debug, Default)]
-pub(super) struct Health {
+pub(super) struct PanicGuard {
     fault: OnceCell<StoreFault>,
 }
 
-impl Health {
+impl PanicGuard {
     /// Runs `call` unless an earlier one failed.
     pub(super) fn run<T>(
         &self,
@@ -39,7 +39,7 @@ impl Health {
         if let Some(fault) = self.fault.get() {
             return Err(fault.clone());
         }
-        caught(call).inspect_err(|fault| {
+        catch_panic(call).inspect_err(|fault| {
             let _ = self.fault.set(fault.clone());
         })
     }
@@ -50,8 +50,10 @@ impl Health {
 }
 
 /// Runs `call`, and reports a panic as damage without printing it.
-pub(super) fn caught<T>(call: impl FnOnce() -> Result<T, StoreFault>) -> Result<T, StoreFault> {
-    silence_engines();
+pub(super) fn catch_panic<T>(
+    call: impl FnOnce() -> Result<T, StoreFault>,
+) -> Result<T, StoreFault> {
+    install_panic_hook();
     let was_in_engine = IS_IN_ENGINE.replace(true);
     PANIC_LOCATION.take();
     let result = panic::catch_unwind(AssertUnwindSafe(call));
@@ -68,14 +70,14 @@ pub(super) fn caught<T>(call: impl FnOnce() -> Result<T, StoreFault>) -> Result<
 }
 
 /// Installs a panic hook, once, that silences the engines and passes other panics on.
-fn silence_engines() {
+fn install_panic_hook() {
     static INSTALLED: Once = Once::new();
     INSTALLED.call_once(|| {
         let previous_hook = panic::take_hook();
         panic::set_hook(Box::new(move |info| {
             let is_engine_thread = thread::current()
                 .name()
-                .is_some_and(|name| name.starts_with(SLED_THREADS));
+                .is_some_and(|name| name.starts_with(SLED_THREAD_PREFIX));
             if !is_engine_thread && !IS_IN_ENGINE.get() {
                 return previous_hook(info);
             }
@@ -98,7 +100,7 @@ mod tests {
 
     #[test]
     fn a_panic_becomes_damage_that_names_the_place_and_not_the_words() {
-        let fault = caught::<()>(|| panic!("a secret word")).unwrap_err();
+        let fault = catch_panic::<()>(|| panic!("a secret word")).unwrap_err();
         let StoreFault::Damaged { detail } = fault else {
             panic!("{fault:?}")
         };
@@ -108,7 +110,7 @@ mod tests {
 
     #[test]
     fn after_one_fault_nothing_else_is_answered() {
-        let health = Health::default();
+        let health = PanicGuard::default();
         assert_eq!(health.run(|| Ok(1)), Ok(1));
         assert_eq!(
             health.run::<u8>(|| Err(StoreFault::Full)),

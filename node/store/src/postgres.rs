@@ -34,13 +34,14 @@ mod target;
 pub use self::{
     connection::{Connection, Warnings},
     database::{
-        COMPANY_PAGE, CompanyRow, Database, DatabaseError, Notice, Replicas, ShardRow, State,
+        COMPANY_PAGE_ROWS, CompanyRow, Database, DatabaseError, Replicas, ShardNotice, ShardRow,
+        ShardState,
     },
     fault::Fault,
-    marks::{MARKS_FILE, marks_of},
+    marks::{MARKS_FILE, read_marks},
     rows::PostgresStore,
     schema::COMMIT,
     secret::{SECRET_MIN_BYTES, Secret},
-    shard::{CURRENT_FOR, Calls, Look, Member, Pace, Shard, Watched},
-    target::{BadUrl, Target},
+    shard::{CURRENT_FOR, CompanyPoll, LeaseTiming, Member, Shard, StatementCounts, WatchOutcome},
+    target::{BadUrl, DatabaseTarget},
 };

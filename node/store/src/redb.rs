@@ -20,9 +20,9 @@ use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
 use crate::{
     IfMissing,
     commit_count::CommitCount,
-    fault_of,
-    panic_guard::{Health, caught},
-    past_the_lock, shutdown_mark,
+    io_fault,
+    panic_guard::{PanicGuard, catch_panic},
+    retry_while_locked, shutdown_mark,
 };
 
 pub(super) const DATA_FILE: &str = "store.redb";
@@ -45,28 +45,28 @@ pub(super) struct RedbStore {
     /// the read.
     rows: RefCell<Option<RowTable>>,
     path: PathBuf,
-    place: Pinned,
+    directory: Pinned,
     commits: u64,
     commit_count: CommitCount,
-    health: Health,
+    guard: PanicGuard,
 }
 
 impl RedbStore {
     /// Opens the store in `dir`.
     pub(super) fn open(dir: &Path, if_missing: IfMissing) -> Result<Self, StoreFault> {
-        let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
-        let commit_count = CommitCount::open(dir).map_err(|error| fault_of(&error))?;
+        let place = Pinned::open(dir).map_err(|error| io_fault(&error))?;
+        let commit_count = CommitCount::open(dir).map_err(|error| io_fault(&error))?;
 
-        let (db, commits) = caught(|| {
+        let (db, commits) = catch_panic(|| {
             let db = open_database(dir, if_missing)?;
-            let commits = commits_in(&db)?;
-            if commits < commit_count.at_least() {
+            let commits = read_commit_count(&db)?;
+            if commits < commit_count.lower_bound() {
                 return Err(StoreFault::Damaged {
                     detail: "the last commits are missing".to_owned(),
                 });
             }
 
-            shutdown_mark::remove(dir).map_err(|error| fault_of(&error))?;
+            shutdown_mark::remove(dir).map_err(|error| io_fault(&error))?;
             Ok((db, commits))
         })?;
 
@@ -74,19 +74,19 @@ impl RedbStore {
             db: RefCell::new(Some(db)),
             rows: RefCell::new(None),
             path: dir.join(DATA_FILE),
-            place,
+            directory: place,
             commits,
             commit_count,
-            health: Health::default(),
+            guard: PanicGuard::default(),
         })
     }
 
     /// Calls into the engine, unless it has failed before.
-    fn call<T>(
+    fn with_db<T>(
         &self,
         call: impl FnOnce(&mut Database) -> Result<T, StoreFault>,
     ) -> Result<T, StoreFault> {
-        self.health.run(|| {
+        self.guard.run(|| {
             let mut db = self.db.borrow_mut();
             call(
                 db.as_mut()
@@ -96,11 +96,11 @@ impl RedbStore {
     }
 
     /// Reads the rows of the last commit.
-    fn read<T>(
+    fn with_rows<T>(
         &self,
         read: impl FnOnce(&RowTable) -> Result<T, StoreFault>,
     ) -> Result<T, StoreFault> {
-        self.call(|db| {
+        self.with_db(|db| {
             let mut rows = self.rows.borrow_mut();
             match &*rows {
                 Some(rows) => read(rows),
@@ -112,8 +112,8 @@ impl RedbStore {
 
 impl View for RedbStore {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
-        self.read(|rows| {
-            let value = rows.get(key).map_err(fault_in)?;
+        self.with_rows(|rows| {
+            let value = rows.get(key).map_err(redb_fault)?;
             Ok(value.map(|value| value.value().to_vec()))
         })
     }
@@ -124,13 +124,13 @@ impl View for RedbStore {
         after: Option<&[u8]>,
         limit: usize,
     ) -> Result<Vec<Row>, StoreFault> {
-        self.read(|rows| {
+        self.with_rows(|rows| {
             let start = crate::scan_start(prefix, after);
             let rows = rows
                 .range::<&[u8]>(start.as_slice()..)
-                .map_err(fault_in)?
-                .map(|row| row.map_err(fault_in));
-            crate::beginning_with(prefix, rows, |(key, _)| key.value())
+                .map_err(redb_fault)?
+                .map(|row| row.map_err(redb_fault));
+            crate::take_while_prefixed(prefix, rows, |(key, _)| key.value())
                 .take(limit)
                 .map(|row| row.map(|(key, value)| (key.value().to_vec(), value.value().to_vec())))
                 .collect()
@@ -140,7 +140,7 @@ impl View for RedbStore {
 
 impl Store for RedbStore {
     fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault> {
-        crate::refuse_reserved(batch);
+        crate::assert_no_reserved_keys(batch);
         if batch.is_empty() {
             return Ok(());
         }
@@ -148,20 +148,20 @@ impl Store for RedbStore {
         let commits = self.commits + 1;
         // An open read transaction would keep redb from reusing pages.
         self.rows.take();
-        self.call(|db| write_batch(db, batch, commits))?;
+        self.with_db(|db| write_batch(db, batch, commits))?;
 
         self.commits = commits;
-        self.health.run(|| {
+        self.guard.run(|| {
             self.commit_count
-                .count(commits)
-                .map_err(|error| fault_of(&error))
+                .record(commits)
+                .map_err(|error| io_fault(&error))
         })
     }
 
     fn check(&self) -> Result<(), StoreFault> {
         self.rows.take();
-        self.call(|db| {
-            let was_intact = db.check_integrity().map_err(fault_in)?;
+        self.with_db(|db| {
+            let was_intact = db.check_integrity().map_err(redb_fault)?;
             if !was_intact {
                 return Err(StoreFault::Damaged {
                     detail: "redb has had to repair the store".to_owned(),
@@ -184,15 +184,15 @@ impl Drop for RedbStore {
     fn drop(&mut self) {
         let Some(db) = self.db.take() else { return };
         self.rows.take();
-        if self.health.has_failed() {
+        if self.guard.has_failed() {
             // Closing would mark the file as sound. The process is about to end.
             std::mem::forget(db);
         } else {
             // Without a shutdown mark the next open assumes a crash, which costs only time.
-            let _ = caught(|| {
-                db.close().map_err(fault_in)?;
-                shutdown_mark::leave(&self.place, self.size_bytes())
-                    .map_err(|error| fault_of(&error))
+            let _ = catch_panic(|| {
+                db.close().map_err(redb_fault)?;
+                shutdown_mark::write(&self.directory, self.size_bytes())
+                    .map_err(|error| io_fault(&error))
             });
         }
     }
@@ -205,10 +205,10 @@ fn open_database(dir: &Path, if_missing: IfMissing) -> Result<Database, StoreFau
     let length_bytes = match fs::metadata(&path) {
         Ok(metadata) => metadata.len(),
         Err(error) if error.kind() == io::ErrorKind::NotFound && may_create => 0,
-        Err(error) => return Err(fault_of(&error)),
+        Err(error) => return Err(io_fault(&error)),
     };
 
-    let length_at_shutdown = shutdown_mark::read(dir).map_err(|error| fault_of(&error))?;
+    let length_at_shutdown = shutdown_mark::read(dir).map_err(|error| io_fault(&error))?;
     if length_at_shutdown.is_some_and(|length| length != length_bytes) {
         return Err(StoreFault::Damaged {
             detail: "the store has another length than at its end".to_owned(),
@@ -227,13 +227,13 @@ fn open_database(dir: &Path, if_missing: IfMissing) -> Result<Database, StoreFau
         }
     };
     let is_locked = |error: &DatabaseError| matches!(error, DatabaseError::DatabaseAlreadyOpen);
-    let db = past_the_lock(open, is_locked).map_err(fault_in)?;
+    let db = retry_while_locked(open, is_locked).map_err(redb_fault)?;
 
     // Opening the table for writing creates it.
     if may_create {
-        let transaction = db.begin_write().map_err(fault_in)?;
-        transaction.open_table(ROWS).map_err(fault_in)?;
-        transaction.commit().map_err(fault_in)?;
+        let transaction = db.begin_write().map_err(redb_fault)?;
+        transaction.open_table(ROWS).map_err(redb_fault)?;
+        transaction.commit().map_err(redb_fault)?;
     } else {
         open_rows(&db)?;
     }
@@ -242,48 +242,48 @@ fn open_database(dir: &Path, if_missing: IfMissing) -> Result<Database, StoreFau
 
 fn open_rows(db: &Database) -> Result<RowTable, StoreFault> {
     db.begin_read()
-        .map_err(fault_in)?
+        .map_err(redb_fault)?
         .open_table(ROWS)
-        .map_err(fault_in)
+        .map_err(redb_fault)
 }
 
 /// Applies a batch and the new commit count in one durable transaction.
 fn write_batch(db: &Database, batch: &Batch, commits: u64) -> Result<(), StoreFault> {
-    let transaction = db.begin_write().map_err(fault_in)?;
+    let transaction = db.begin_write().map_err(redb_fault)?;
     transaction
         .open_table(COMMITS)
-        .map_err(fault_in)?
+        .map_err(redb_fault)?
         .insert((), commits)
-        .map_err(fault_in)?;
+        .map_err(redb_fault)?;
 
-    let mut rows = transaction.open_table(ROWS).map_err(fault_in)?;
+    let mut rows = transaction.open_table(ROWS).map_err(redb_fault)?;
     for (key, value) in batch.writes() {
         match value {
-            Some(value) => rows.insert(key, value).map_err(fault_in)?,
-            None => rows.remove(key).map_err(fault_in)?,
+            Some(value) => rows.insert(key, value).map_err(redb_fault)?,
+            None => rows.remove(key).map_err(redb_fault)?,
         };
     }
     drop(rows);
 
-    transaction.commit().map_err(fault_in)
+    transaction.commit().map_err(redb_fault)
 }
 
 /// The commit count in the file, or 0 if it has none yet.
-fn commits_in(db: &Database) -> Result<u64, StoreFault> {
-    let commits = match db.begin_read().map_err(fault_in)?.open_table(COMMITS) {
+fn read_commit_count(db: &Database) -> Result<u64, StoreFault> {
+    let commits = match db.begin_read().map_err(redb_fault)?.open_table(COMMITS) {
         Ok(commits) => commits,
         Err(::redb::TableError::TableDoesNotExist(_)) => return Ok(0),
-        Err(error) => return Err(fault_in(error)),
+        Err(error) => return Err(redb_fault(error)),
     };
     Ok(commits
         .get(())
-        .map_err(fault_in)?
+        .map_err(redb_fault)?
         .map_or(0, |count| count.value()))
 }
 
-fn fault_in(error: impl Into<::redb::Error>) -> StoreFault {
+fn redb_fault(error: impl Into<::redb::Error>) -> StoreFault {
     match error.into() {
-        ::redb::Error::Io(error) => fault_of(&error),
+        ::redb::Error::Io(error) => io_fault(&error),
         error @ (::redb::Error::DatabaseAlreadyOpen
         | ::redb::Error::PreviousIo
         | ::redb::Error::DatabaseClosed) => StoreFault::Io {

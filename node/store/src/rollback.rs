@@ -16,17 +16,17 @@ use allod_platform::{
 };
 
 /// The largest store that is kept in memory. Larger ones are only read.
-pub(super) const KEPT_MAX_BYTES: u64 = 64 * 1024 * 1024;
+pub(super) const COPY_MAX_BYTES: u64 = 64 * 1024 * 1024;
 /// The size of the chunks in which files are read, compared and written.
-const PIECE_BYTES: usize = 1024 * 1024;
+const CHUNK_BYTES: usize = 1024 * 1024;
 
 /// A directory's files with their content, unless they were too large to be copied.
-pub(super) struct Former {
+pub(super) struct RollbackCopy {
     dir: PathBuf,
     files: Option<Vec<(PathBuf, Vec<u8>)>>,
 }
 
-impl Former {
+impl RollbackCopy {
     /// Reads all files in `dir`. If this fails, the engine must not be opened.
     pub(super) fn read(dir: &Path) -> io::Result<Self> {
         let mut paths = Vec::new();
@@ -37,11 +37,11 @@ impl Former {
             }
         }
 
-        let fits_in_memory = paths.iter().map(|(_, length)| length).sum::<u64>() <= KEPT_MAX_BYTES;
+        let fits_in_memory = paths.iter().map(|(_, length)| length).sum::<u64>() <= COPY_MAX_BYTES;
         let mut files = Vec::new();
         for (path, _) in paths {
             let mut content = Vec::new();
-            pieces(&File::open(&path)?, |chunk, _| {
+            for_each_chunk(&File::open(&path)?, |chunk, _| {
                 if fits_in_memory {
                     content.extend_from_slice(chunk);
                 }
@@ -57,7 +57,7 @@ impl Former {
     }
 
     /// Whether the files were small enough to be copied.
-    pub(super) fn holds_files(&self) -> bool {
+    pub(super) fn has_content(&self) -> bool {
         self.files.is_some()
     }
 
@@ -84,7 +84,7 @@ fn write_back(path: &Path, content: &[u8]) -> io::Result<()> {
     let file = file::private().read(true).open(path)?;
     file.set_len(content.len() as u64)?;
     let mut differing = Vec::new();
-    pieces(&file, |chunk, offset| {
+    for_each_chunk(&file, |chunk, offset| {
         let start = usize::try_from(offset).map_err(io::Error::other)?;
         if content.get(start..start + chunk.len()) != Some(chunk) {
             differing.push(start);
@@ -93,15 +93,18 @@ fn write_back(path: &Path, content: &[u8]) -> io::Result<()> {
     })?;
 
     for start in differing {
-        let end = (start + PIECE_BYTES).min(content.len());
+        let end = (start + CHUNK_BYTES).min(content.len());
         file.write_all_at(&content[start..end], start as u64)?;
     }
     file.sync_all()
 }
 
 /// Passes each chunk of a file, with its offset, to `visit`.
-fn pieces(file: &File, mut visit: impl FnMut(&[u8], u64) -> io::Result<()>) -> io::Result<()> {
-    let mut chunk = vec![0; PIECE_BYTES];
+fn for_each_chunk(
+    file: &File,
+    mut visit: impl FnMut(&[u8], u64) -> io::Result<()>,
+) -> io::Result<()> {
+    let mut chunk = vec![0; CHUNK_BYTES];
     let mut offset = 0;
     loop {
         let mut filled = 0;
@@ -143,7 +146,7 @@ mod tests {
     fn whatever_was_done_to_the_files_they_are_put_back() {
         let dir = tempfile::tempdir().unwrap();
         let path = |name: &str| dir.path().join(name);
-        let long: Vec<u8> = (0..3 * PIECE_BYTES + 5)
+        let long: Vec<u8> = (0..3 * CHUNK_BYTES + 5)
             .map(|number| (number / 7) as u8)
             .collect();
         let content = [
@@ -155,8 +158,8 @@ mod tests {
             fs::write(path(name), content).unwrap();
         }
 
-        let former = Former::read(dir.path()).unwrap();
-        fs::write(path("db"), [&long[..PIECE_BYTES], &[0; 9]].concat()).unwrap();
+        let former = RollbackCopy::read(dir.path()).unwrap();
+        fs::write(path("db"), [&long[..CHUNK_BYTES], &[0; 9]].concat()).unwrap();
         fs::remove_file(path("snap.1")).unwrap();
         fs::write(path("snap.2"), "new").unwrap();
         fs::write(path("conf"), "longer").unwrap();
@@ -181,12 +184,12 @@ mod tests {
         let path = dir.path().join("db");
         File::create(&path)
             .unwrap()
-            .set_len(KEPT_MAX_BYTES + 1)
+            .set_len(COPY_MAX_BYTES + 1)
             .unwrap();
         let before = read_bytes();
-        let former = Former::read(dir.path()).unwrap();
+        let former = RollbackCopy::read(dir.path()).unwrap();
         assert!(
-            read_bytes() - before > KEPT_MAX_BYTES,
+            read_bytes() - before > COPY_MAX_BYTES,
             "what the disk refuses would be known only to sled"
         );
 

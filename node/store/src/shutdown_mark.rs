@@ -11,8 +11,8 @@ use allod_platform::home::{self, Pinned};
 const FILE: &str = "ended";
 
 /// Writes the mark, unless the directory has been replaced by another, for which it would be wrong.
-pub(super) fn leave(directory: &Pinned, number: u64) -> io::Result<()> {
-    if !directory.is_kept() {
+pub(super) fn write(directory: &Pinned, number: u64) -> io::Result<()> {
+    if !directory.is_in_place() {
         return Ok(());
     }
     home::replace_file(
@@ -50,7 +50,7 @@ mod tests {
     fn a_note_is_read_until_it_is_taken_away() {
         let dir = tempfile::tempdir().unwrap();
         assert_eq!(read(dir.path()).unwrap(), None);
-        leave(&Pinned::of(dir.path()).unwrap(), 12).unwrap();
+        write(&Pinned::open(dir.path()).unwrap(), 12).unwrap();
         assert_eq!(read(dir.path()).unwrap(), Some(12));
         remove(dir.path()).unwrap();
         assert_eq!(read(dir.path()).unwrap(), None);
@@ -62,10 +62,10 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("store");
         fs::create_dir(&dir).unwrap();
-        let place = Pinned::of(&dir).unwrap();
+        let place = Pinned::open(&dir).unwrap();
         fs::rename(&dir, outside.path().join("away")).unwrap();
         fs::create_dir(&dir).unwrap();
-        leave(&place, 12).unwrap();
+        write(&place, 12).unwrap();
         assert_eq!(read(&dir).unwrap(), None);
     }
 

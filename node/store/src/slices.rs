@@ -23,7 +23,7 @@ const DIGEST_BYTES: usize = 16;
 
 /// The row under a value's own key.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Head<'a> {
+pub(super) enum ValueHead<'a> {
     Whole(&'a [u8]),
     Sliced {
         length_bytes: usize,
@@ -31,8 +31,8 @@ pub(super) enum Head<'a> {
     },
 }
 
-impl<'a> Head<'a> {
-    pub(super) fn read(stored: &'a [u8]) -> Result<Self, StoreFault> {
+impl<'a> ValueHead<'a> {
+    pub(super) fn parse(stored: &'a [u8]) -> Result<Self, StoreFault> {
         match stored.split_first() {
             Some((&WHOLE, value)) => Ok(Self::Whole(value)),
             Some((&SLICED, rest)) => Self::parse_sliced(rest)
@@ -47,10 +47,12 @@ impl<'a> Head<'a> {
             length_bytes: u32::from_be_bytes(*length) as usize,
             digest: digest.try_into().ok()?,
         };
-        (1..=SLICES_MAX).contains(&head.slices()).then_some(head)
+        (1..=SLICES_MAX)
+            .contains(&head.slice_count())
+            .then_some(head)
     }
 
-    pub(super) fn slices(&self) -> usize {
+    pub(super) fn slice_count(&self) -> usize {
         match self {
             Self::Whole(_) => 0,
             Self::Sliced { length_bytes, .. } => length_bytes.div_ceil(STORED_MAX_BYTES),
@@ -58,7 +60,7 @@ impl<'a> Head<'a> {
     }
 
     /// Assembles the value, and fetches its slices with `read`.
-    pub(super) fn value<T: AsRef<[u8]>>(
+    pub(super) fn assemble<T: AsRef<[u8]>>(
         &self,
         key: &[u8],
         mut read: impl FnMut(&[u8]) -> Result<Option<T>, StoreFault>,
@@ -72,7 +74,7 @@ impl<'a> Head<'a> {
         };
 
         let mut value = Vec::new();
-        for number in 0..self.slices() {
+        for number in 0..self.slice_count() {
             let slice = read(&slice_key(key, number))?
                 .ok_or_else(|| damaged("a slice of a long value is missing"))?;
             value.extend_from_slice(slice.as_ref());
@@ -89,7 +91,7 @@ impl<'a> Head<'a> {
 }
 
 /// The rows that hold `value`: its head first, then its slices.
-pub(super) fn rows_of(key: &[u8], value: &[u8]) -> Vec<Row> {
+pub(super) fn split_value(key: &[u8], value: &[u8]) -> Vec<Row> {
     if value.len() < STORED_MAX_BYTES {
         return vec![(key.to_vec(), [&[WHOLE], value].concat())];
     }
@@ -123,7 +125,7 @@ pub(super) fn slice_key(key: &[u8], number: usize) -> Vec<u8> {
 }
 
 /// The key and the number that [`slice_key`] was given.
-pub(super) fn slice_of(stored_key: &[u8]) -> Option<(&[u8], usize)> {
+pub(super) fn parse_slice_key(stored_key: &[u8]) -> Option<(&[u8], usize)> {
     let (&table, rest) = stored_key.split_first()?;
     let (key, number) = rest.split_last_chunk::<2>()?;
     (table == RESERVED_TABLE).then(|| (key, usize::from(u16::from_be_bytes(*number))))
@@ -144,11 +146,11 @@ mod tests {
     const KEY: &[u8] = &[7, 1];
 
     fn stored(value: &[u8]) -> BTreeMap<Vec<u8>, Vec<u8>> {
-        rows_of(KEY, value).into_iter().collect()
+        split_value(KEY, value).into_iter().collect()
     }
 
     fn read(rows: &BTreeMap<Vec<u8>, Vec<u8>>) -> Result<Vec<u8>, StoreFault> {
-        Head::read(&rows[KEY])?.value(KEY, |key| Ok(rows.get(key)))
+        ValueHead::parse(&rows[KEY])?.assemble(KEY, |key| Ok(rows.get(key)))
     }
 
     #[test]
@@ -163,7 +165,7 @@ mod tests {
             );
             assert_eq!(
                 rows.len(),
-                1 + Head::read(&rows[KEY]).unwrap().slices(),
+                1 + ValueHead::parse(&rows[KEY]).unwrap().slice_count(),
                 "{length}"
             );
         }
@@ -209,15 +211,20 @@ mod tests {
             &[&[SLICED, 255, 255, 255, 255][..], &[7; DIGEST_BYTES]].concat(),
             &[&[SLICED, 0, 0, 0, 9][..], &[7; DIGEST_BYTES + 1]].concat(),
         ] {
-            assert!(Head::read(stored).is_err(), "{stored:?}");
+            assert!(ValueHead::parse(stored).is_err(), "{stored:?}");
         }
-        assert!(Head::read(&[&[SLICED, 0, 0, 0, 9][..], &[7; DIGEST_BYTES]].concat()).is_ok());
+        assert!(
+            ValueHead::parse(&[&[SLICED, 0, 0, 0, 9][..], &[7; DIGEST_BYTES]].concat()).is_ok()
+        );
     }
 
     #[test]
     fn slices_of_keys_that_begin_alike_do_not_meet() {
         for (key, number) in [(&[1][..], 0), (&[1, 0, 0], 0), (&[1, 0], 256), (&[], 3)] {
-            assert_eq!(slice_of(&slice_key(key, number)), Some((key, number)));
+            assert_eq!(
+                parse_slice_key(&slice_key(key, number)),
+                Some((key, number))
+            );
         }
     }
 }

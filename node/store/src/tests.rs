@@ -19,8 +19,8 @@ use allod_protocol::step::store::{Batch, Store, StoreFault};
 use tempfile::TempDir;
 
 use crate::{
-    EngineName, IfMissing, MemoryStore, beginning_with, ended_cleanly, open,
-    postgres::PostgresStore,
+    EngineName, IfMissing, MemoryStore, open, postgres::PostgresStore, take_while_prefixed,
+    was_closed_cleanly,
 };
 
 const ON_DISK: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
@@ -216,7 +216,7 @@ fn where_a_store_must_be_none_is_made() {
         drop(open(engine, &gone, IfMissing::Create).unwrap());
         drop(open(engine, &gone, IfMissing::Fail).unwrap());
         assert_eq!(
-            [engine, engine.other()].map(|named| crate::kept_by_other(named, &gone)),
+            [engine, engine.other()].map(|named| crate::detect_other_engine(named, &gone)),
             [None, Some(engine)]
         );
     }
@@ -285,14 +285,14 @@ fn a_store_that_ended_in_order_is_never_begun_again() {
 fn an_end_is_clean_when_the_store_was_closed() {
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
-        assert!(!ended_cleanly(dir.path()));
+        assert!(!was_closed_cleanly(dir.path()));
         let mut store = open(engine, dir.path(), IfMissing::Create).unwrap();
         store.commit(&put(b"a", b"1")).unwrap();
-        assert!(!ended_cleanly(dir.path()));
+        assert!(!was_closed_cleanly(dir.path()));
         drop(store);
-        assert!(ended_cleanly(dir.path()));
+        assert!(was_closed_cleanly(dir.path()));
         let store = open(engine, dir.path(), IfMissing::Fail).unwrap();
-        assert!(!ended_cleanly(dir.path()));
+        assert!(!was_closed_cleanly(dir.path()));
         std::mem::forget(store);
     }
 }
@@ -309,7 +309,7 @@ fn a_row_that_the_disk_refuses_is_not_the_end_of_a_listing() {
         Ok(b"b1".to_vec()),
     ];
     let listed: Result<Vec<_>, _> =
-        beginning_with(b"a", rows.into_iter(), |key| key.as_slice()).collect();
+        take_while_prefixed(b"a", rows.into_iter(), |key| key.as_slice()).collect();
     assert_eq!(listed, Err(fault));
 }
 

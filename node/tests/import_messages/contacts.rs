@@ -11,13 +11,13 @@ use allod_protocol::model::{
 use crate::{holds, paths};
 
 fn cards(bytes: &[u8]) -> Imported {
-    import::read(bytes, Hints::of("x.vcf", None, None)).unwrap()
+    import::read(bytes, Hints::new("x.vcf", None, None)).unwrap()
 }
 
 fn items(text: &str, kind: &str) -> Imported {
     import::read(
         text.as_bytes(),
-        Hints::of("x.json", None, Some(&Kind::parse(kind).unwrap())),
+        Hints::new("x.json", None, Some(&Kind::parse(kind).unwrap())),
     )
     .unwrap()
 }
@@ -39,7 +39,7 @@ fn found<'r>(record: &'r ImportItem, field: &str) -> Option<&'r Value> {
 
 fn skips(imported: &Imported) -> Vec<String> {
     let said = imported.skipped.iter().map(|skipped| {
-        allod_messages::skipped(
+        allod_messages::describe_skipped(
             allod_messages::Lang::English,
             skipped.id(),
             &skipped.facts().into(),
@@ -85,17 +85,17 @@ fn a_card_is_known_by_its_uid_and_by_what_stands_beside_the_name() {
         "UID:urn:uuid:C81F0A37-5E92-4D6B-8A44-19B3D7E0F2A5\nFN:Mira Olsen\nEMAIL:Mira@x.y\nTEL:+47 22 11 11 11",
     );
     assert_eq!(
-        uid.given.as_deref(),
+        uid.source_id.as_deref(),
         Some("uid:c81f0a37-5e92-4d6b-8a44-19b3d7e0f2a5")
     );
 
     let written_otherwise =
         identity("N:Olsen;Mira;;;\nTEL:tel:22111111;ext=2\nTEL:112\nEMAIL:mira@x.y");
-    assert_eq!(written_otherwise.given, None);
+    assert_eq!(written_otherwise.source_id, None);
     assert!(
-        uid.likely
+        uid.natural_keys
             .iter()
-            .all(|likely| written_otherwise.likely.contains(likely)),
+            .all(|likely| written_otherwise.natural_keys.contains(likely)),
         "{uid:?} {written_otherwise:?}"
     );
 
@@ -103,7 +103,7 @@ fn a_card_is_known_by_its_uid_and_by_what_stands_beside_the_name() {
     let ana = identity("FN:Ana\nNOTE:a");
     let other = identity("FN:Ana\nNOTE:b");
     assert!(
-        ana.likely.len() == 1 && ana.likely != other.likely,
+        ana.natural_keys.len() == 1 && ana.natural_keys != other.natural_keys,
         "{ana:?} {other:?}"
     );
 }
@@ -119,7 +119,7 @@ fn an_identifier_that_all_cards_have_identifies_nobody() {
     let given: Vec<_> = imported
         .records
         .iter()
-        .map(|record| record.identity.given.as_deref())
+        .map(|record| record.identity.source_id.as_deref())
         .collect();
     assert_eq!(given, [None, None, Some("uid:7")]);
 }
@@ -307,13 +307,13 @@ fn a_list_may_be_larger_than_a_record() {
 fn an_item_is_known_by_its_identifier_if_that_is_plainly_one() {
     let identity = |text: &str| items(text, "login").records.remove(0).identity;
     let long = identity(r#"{"id":2048123456789012300,"id_str":"2048123456789012305","name":"a"}"#);
-    assert_eq!(long.given.as_deref(), Some("uid:2048123456789012305"));
+    assert_eq!(long.source_id.as_deref(), Some("uid:2048123456789012305"));
 
     // Another service counts from 1 too.
     let short = identity(r#"{"id":1,"name":"Library"}"#);
     let other = identity(r#"{"id":1,"name":"Railway"}"#);
     assert!(
-        short.given.is_none() && short.likely != other.likely,
+        short.source_id.is_none() && short.natural_keys != other.natural_keys,
         "{short:?} {other:?}"
     );
     assert_eq!(
@@ -325,7 +325,7 @@ fn an_item_is_known_by_its_identifier_if_that_is_plainly_one() {
     let mut likely: Vec<_> = items(text, "stamp")
         .records
         .into_iter()
-        .flat_map(|item| item.identity.likely)
+        .flat_map(|item| item.identity.natural_keys)
         .collect();
     likely.dedup();
     assert_eq!(likely.len(), 3, "equal items are several");

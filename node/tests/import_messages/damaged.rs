@@ -19,23 +19,22 @@ fn skips(imported: &Imported) -> Vec<String> {
 }
 
 fn said(imported: &Imported, lang: Lang) -> Vec<String> {
-    let said = imported
-        .skipped
-        .iter()
-        .map(|skipped| allod_messages::skipped(lang, skipped.id(), &skipped.facts().into()));
+    let said = imported.skipped.iter().map(|skipped| {
+        allod_messages::describe_skipped(lang, skipped.id(), &skipped.facts().into())
+    });
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
 
 fn table(text: &str) -> Imported {
     crate::read_as_written(
         text.as_bytes(),
-        Hints::of("x.csv", None, Some(&kind("transaction"))),
+        Hints::new("x.csv", None, Some(&kind("transaction"))),
     )
     .unwrap()
 }
 
 fn cards(text: &[u8]) -> Imported {
-    import::read(text, Hints::of("x.vcf", None, None)).unwrap()
+    import::read(text, Hints::new("x.vcf", None, None)).unwrap()
 }
 
 #[test]
@@ -52,7 +51,7 @@ fn a_record_of_an_export_with_more_fields_than_one_has_is_left_out_and_the_other
     let records = [record("full", most), record("over", most + 1)].join(",");
     let export =
         format!(r#"{{"allod": 1, "exported": "2026-11-24T09:10:00Z", "records": [{records}]}}"#);
-    let imported = import::read(export.as_bytes(), Hints::of("x.json", None, None)).unwrap();
+    let imported = import::read(export.as_bytes(), Hints::new("x.json", None, None)).unwrap();
     assert_eq!(paths(&imported), ["contact/full"]);
     assert!(
         matches!(imported.skipped[0].reason, Reason::TooManyFields { .. }),
@@ -144,7 +143,7 @@ fn an_amount_that_reads_in_two_ways_is_read_as_the_other_columns_say_or_not_at_a
 fn a_table_of_contacts_is_named_like_their_cards() {
     let text = b"First Name,Last Name,E-mail 1 - Value,Shoe Size\nAna,Silva,a@x.y,38\nAna,Silva,b@x.y,39\nAna,Silva,a@x.y,38\n";
     let imported =
-        import::read(text, Hints::of("google.csv", None, Some(&kind("contact")))).unwrap();
+        import::read(text, Hints::new("google.csv", None, Some(&kind("contact")))).unwrap();
     assert_eq!(
         paths(&imported),
         ["contact/ana-silva", "contact/ana-silva-2"]
@@ -164,7 +163,7 @@ fn a_table_of_contacts_is_named_like_their_cards() {
 fn a_first_line_of_values_is_no_header() {
     let refused = import::read(
         b"2026-01-01;1,50\n2026-01-02;2,50\n",
-        Hints::of("x.csv", None, Some(&kind("stamp"))),
+        Hints::new("x.csv", None, Some(&kind("stamp"))),
     );
     assert_eq!(
         refused,
@@ -279,7 +278,7 @@ fn properties_that_clash_with_our_names_are_kept_beside_them() {
 fn json_keeps_every_digit() {
     let text = br#"{"big":123456789012345678901234567890,"exact":0.1000000000000000055511151231257827,"huge":1e400,"none":null,"mixed":[1,[2]]}
 {"big":1}"#;
-    let imported = import::read(text, Hints::of("x.ndjson", None, Some(&kind("stamp")))).unwrap();
+    let imported = import::read(text, Hints::new("x.ndjson", None, Some(&kind("stamp")))).unwrap();
     assert_eq!(imported.records.len(), 2, "one object a line");
 
     holds(
@@ -297,14 +296,14 @@ fn json_keeps_every_digit() {
 #[test]
 fn a_postcode_that_json_has_as_a_number_is_a_text() {
     let text = br#"[{"name": "Ana", "postcode": 75011}]"#;
-    let imported = import::read(text, Hints::of("x.json", None, Some(&kind("contact")))).unwrap();
+    let imported = import::read(text, Hints::new("x.json", None, Some(&kind("contact")))).unwrap();
     holds(&imported.records[0], &[("postcode", Text, "75011")]);
 }
 
 #[test]
 fn what_holds_no_record_is_an_error_that_says_why() {
     let refused = |bytes: &[u8], name: &str, format| {
-        import::read(bytes, Hints::of(name, format, Some(&kind("stamp")))).unwrap_err()
+        import::read(bytes, Hints::new(name, format, Some(&kind("stamp")))).unwrap_err()
     };
     assert_eq!(
         refused(b"Dear Ana,\nhello.\n", "x.txt", None),
@@ -351,7 +350,7 @@ fn what_holds_no_record_is_an_error_that_says_why() {
         ImportError::NewerExport { .. }
     ));
 
-    let table = import::read(b"a;b\n1;2\n", Hints::of("x.csv", None, None));
+    let table = import::read(b"a;b\n1;2\n", Hints::new("x.csv", None, None));
     assert_eq!(
         table,
         Err(ImportError::NeedsKind {
@@ -359,7 +358,7 @@ fn what_holds_no_record_is_an_error_that_says_why() {
         })
     );
 
-    let json = import::read(b"{\"a\":1}", Hints::of("x.json", None, None));
+    let json = import::read(b"{\"a\":1}", Hints::new("x.json", None, None));
     assert_eq!(
         json,
         Err(ImportError::NeedsKind {
@@ -382,7 +381,7 @@ fn broken_json_is_told_by_what_is_wrong_where() {
     ] {
         let refused = import::read(
             text.as_bytes(),
-            Hints::of("x.json", Some(Format::Json), Some(&kind("stamp"))),
+            Hints::new("x.json", Some(Format::Json), Some(&kind("stamp"))),
         );
         let Err(ImportError::Broken { line, fault, .. }) = refused else {
             panic!("{text}: {refused:?}")
@@ -393,7 +392,7 @@ fn broken_json_is_told_by_what_is_wrong_where() {
     let deep = format!("{}{}", "[".repeat(300), "]".repeat(300));
     let refused = import::read(
         deep.as_bytes(),
-        Hints::of("x.json", None, Some(&kind("stamp"))),
+        Hints::new("x.json", None, Some(&kind("stamp"))),
     );
     assert!(
         matches!(
@@ -411,7 +410,7 @@ fn broken_json_is_told_by_what_is_wrong_where() {
 fn what_went_wrong_is_said_in_the_language_of_the_reader() {
     let two_lines = |bytes: &[u8], name: &str| {
         let failure = Failure::from(
-            import::read(bytes, Hints::of(name, None, Some(&kind("transaction")))).unwrap_err(),
+            import::read(bytes, Hints::new(name, None, Some(&kind("transaction")))).unwrap_err(),
         );
         assert!(failure.id.starts_with("node-import-"));
         [Lang::English, Lang::French].map(|lang| {
@@ -463,7 +462,10 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
 #[test]
 fn what_would_fill_the_memory_is_refused() {
     let read = |text: &str, name: &str| {
-        import::read(text.as_bytes(), Hints::of(name, None, Some(&kind("stamp"))))
+        import::read(
+            text.as_bytes(),
+            Hints::new(name, None, Some(&kind("stamp"))),
+        )
     };
     let endless = format!("{{\"a\":[{}1]}}", "1,".repeat(5 << 20));
     assert_eq!(
@@ -488,7 +490,7 @@ fn what_would_fill_the_memory_is_refused() {
     assert_eq!(read(&rows, "x.csv"), Err(ImportError::TooManyRecords));
     let bytes = 256 * 1024 * 1024 + 1;
     assert_eq!(
-        import::read(&vec![b' '; bytes], Hints::of("", None, None)),
+        import::read(&vec![b' '; bytes], Hints::new("", None, None)),
         Err(ImportError::TooLarge { bytes })
     );
 
@@ -524,7 +526,7 @@ fn a_damaged_export_gives_what_can_be_read() {
     let text = br#"{"allod":1,"records":[
         {"record":"contact/me","fields":{"city":{"type":"text","value":"Paris"},"age":{"type":"number","value":1},"Bad":{"type":"text","value":"x"},"id":{"type":"text","value":"x"}}},
         {"record":"nonsense","fields":{}}, 7]}"#;
-    let imported = import::read(text, Hints::of("x.json", None, None)).unwrap();
+    let imported = import::read(text, Hints::new("x.json", None, None)).unwrap();
     assert_eq!(
         (imported.format, paths(&imported)),
         (Format::Allod, vec!["contact/me".to_owned()])
@@ -551,7 +553,7 @@ fn of_an_export_only_the_kind_that_is_asked_for_comes_in() {
     let text = br#"{"allod":1,"records":[
         {"record":"contact/me","fields":{"city":{"type":"text","value":"Paris"}}},
         {"record":"transaction/7","fields":{"amount":{"type":"text","value":"42"}}}]}"#;
-    let imported = import::read(text, Hints::of("x.json", None, Some(&kind("contact")))).unwrap();
+    let imported = import::read(text, Hints::new("x.json", None, Some(&kind("contact")))).unwrap();
     assert_eq!(paths(&imported), ["contact/me"]);
     assert_eq!(
         skips(&imported),
@@ -569,7 +571,7 @@ fn the_export_that_is_described_can_be_read() {
         .split("```")
         .next()
         .unwrap();
-    let imported = import::read(example.as_bytes(), Hints::of("", None, None)).unwrap();
+    let imported = import::read(example.as_bytes(), Hints::new("", None, None)).unwrap();
     assert_eq!((imported.format, skips(&imported)), (Format::Allod, vec![]));
     holds(&imported.records[0], &[("city", Text, "Paris")]);
 }
@@ -592,10 +594,10 @@ fn sound(bytes: &[u8], format: Option<Format>) -> Result<(), TestCaseError> {
 }
 
 fn sound_as(kind: &Kind, bytes: &[u8], format: Option<Format>) -> Result<(), TestCaseError> {
-    let imported = import::read(bytes, Hints::of("", format, Some(kind)));
+    let imported = import::read(bytes, Hints::new("", format, Some(kind)));
     prop_assert_eq!(
         &imported,
-        &import::read(bytes, Hints::of("", format, Some(kind)))
+        &import::read(bytes, Hints::new("", format, Some(kind)))
     );
 
     let Ok(imported) = imported else {
@@ -620,7 +622,7 @@ fn sound_as(kind: &Kind, bytes: &[u8], format: Option<Format>) -> Result<(), Tes
         prop_assert!(!names.contains("id"));
 
         for (_, value) in &record.fields {
-            prop_assert!(value.clone().checked().is_ok());
+            prop_assert!(value.clone().validated().is_ok());
         }
     }
     Ok(())

@@ -26,7 +26,7 @@ fn read(table: &str, map: &str) -> Result<Imported, ImportError> {
         table.as_bytes(),
         Hints {
             map: map.as_ref(),
-            ..Hints::of("x.csv", None, None)
+            ..Hints::new("x.csv", None, None)
         },
     )
 }
@@ -279,7 +279,7 @@ impl Home {
             table.as_bytes(),
             Hints {
                 maps: Some(&maps),
-                ..Hints::of("x.csv", None, None)
+                ..Hints::new("x.csv", None, None)
             },
         )
     }

@@ -15,7 +15,7 @@ fn kind(word: &str) -> Kind {
 
 #[track_caller]
 fn read(text: &[u8], word: &str) -> Imported {
-    import::read(text, Hints::of("x.csv", None, Some(&kind(word)))).unwrap()
+    import::read(text, Hints::new("x.csv", None, Some(&kind(word)))).unwrap()
 }
 
 #[track_caller]
@@ -26,7 +26,7 @@ fn payments(text: &str) -> Imported {
 fn refused(text: &str) -> ImportError {
     import::read(
         text.as_bytes(),
-        Hints::of("x.csv", None, Some(&kind("transaction"))),
+        Hints::new("x.csv", None, Some(&kind("transaction"))),
     )
     .unwrap_err()
 }
@@ -55,7 +55,7 @@ pub(crate) fn column(imported: &Imported, fields: &str) -> Vec<String> {
 
 pub(crate) fn said(imported: &Imported) -> Vec<String> {
     let said = imported.skipped.iter().map(|skipped| {
-        allod_messages::skipped(Lang::English, skipped.id(), &skipped.facts().into())
+        allod_messages::describe_skipped(Lang::English, skipped.id(), &skipped.facts().into())
     });
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
@@ -153,7 +153,7 @@ fn a_map_names_the_columns_of_an_odd_table() {
         let kind = kind("transaction");
         let hints = Hints {
             map: Some(&map),
-            ..Hints::of("x.csv", None, Some(&kind))
+            ..Hints::new("x.csv", None, Some(&kind))
         };
         import::read(text.as_bytes(), hints)
     };
@@ -375,8 +375,8 @@ fn a_gap_between_balances_is_said() {
 fn identities(imported: &Imported) -> Vec<(Option<String>, String, String)> {
     let of = |record: &ImportItem| {
         (
-            record.identity.given.clone(),
-            record.identity.likely[0].clone(),
+            record.identity.source_id.clone(),
+            record.identity.natural_keys[0].clone(),
             record.record.to_string(),
         )
     };
@@ -402,13 +402,13 @@ fn an_identifier_says_which_payment_it_is_whatever_else_changes() {
         "{header}T-1001,2026-09-20,CAFE NORD,-4.55,booked\nT-1002,2026-09-21,BOOKS,-12.00,booked\n"
     ));
     assert_eq!(
-        pending.records[0].identity.given,
-        booked.records[0].identity.given
+        pending.records[0].identity.source_id,
+        booked.records[0].identity.source_id
     );
     assert_eq!(pending.records[0].record, booked.records[0].record);
     assert_ne!(
-        booked.records[0].identity.given,
-        booked.records[1].identity.given
+        booked.records[0].identity.source_id,
+        booked.records[1].identity.source_id
     );
 
     let shared = payments(
@@ -418,7 +418,7 @@ fn an_identifier_says_which_payment_it_is_whatever_else_changes() {
         shared
             .records
             .iter()
-            .all(|record| record.identity.given.is_none()),
+            .all(|record| record.identity.source_id.is_none()),
         "several payments share it"
     );
 
@@ -443,7 +443,7 @@ fn a_column_says_whom_each_row_is_about() {
             text.as_bytes(),
             Hints {
                 about: Some(about),
-                ..Hints::of("x.csv", None, Some(&kind))
+                ..Hints::new("x.csv", None, Some(&kind))
             },
         )
     };
@@ -609,7 +609,7 @@ fn damaged_samples_are_named_by_line() {
         ("no-header-latin1.tsv", "measurement"),
         ("broken-quotes.csv", "measurement"),
     ] {
-        let refused = import::read(&sample(name), Hints::of(name, None, Some(&kind(word))));
+        let refused = import::read(&sample(name), Hints::new(name, None, Some(&kind(word))));
         assert!(
             matches!(refused, Err(ImportError::NoHeader { line: 1, .. })),
             "{name}: {refused:?}"

@@ -4,9 +4,9 @@ use crate::{
     dispatch::kinds,
     model::{id::RelationshipId, limits::BACKLOG_MAX},
     peer::{
-        backlog::{Backlog, Deferred},
+        backlog::{Backlog, DeferredEntry},
         entry_handler::Verdict,
-        log::{self, Verified},
+        log::{self, VerifiedEntry},
         relationship::Relationship,
     },
     step::{
@@ -26,17 +26,21 @@ use crate::{
 /// # Errors
 /// [`StepError::Misbehaved`] if the entry is malformed, or is not applied while the pairing is
 /// unconfirmed.
-pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> StepResult<Verdict> {
-    let kind = entry.wire().kind;
+pub fn admit(
+    tx: &mut Tx<'_>,
+    peer: &mut Relationship,
+    mut entry: VerifiedEntry,
+) -> StepResult<Verdict> {
+    let kind = entry.body().kind;
     let sequence = entry.sequence();
-    let verdict = kinds::hear(tx, peer, &mut entry)?;
+    let verdict = kinds::dispatch(tx, peer, &mut entry)?;
     if verdict != Verdict::Applied && peer.state == PeerState::Pending {
         // Only `Paired` is allowed before both sides confirm, so that a stranger cannot fill the
         // disk.
         return Err(Misbehaviour::NotAllowed.into());
     }
 
-    let mut backlog = Backlog::of(tx, peer.id)?;
+    let mut backlog = Backlog::load_or_default(tx, peer.id)?;
     let is_unreadable = verdict == Verdict::Unreadable;
     if !is_unreadable {
         match kind {
@@ -53,7 +57,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> S
     let may_depend_on_backlog = verdict == Verdict::NotAllowed && !backlog.entries.is_empty();
     if is_unreadable || may_depend_on_backlog {
         let payload = entry.payload().map(|payload| payload.as_slice());
-        let deferred = Deferred {
+        let deferred = DeferredEntry {
             sequence,
             kind,
             received: tx.wall(),
@@ -70,7 +74,7 @@ fn defer(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     backlog: &mut Backlog,
-    entry: Deferred,
+    entry: DeferredEntry,
     payload: Option<&[u8]>,
 ) -> StepResult<()> {
     // Once the backlog is full the peer gets no more notices, or it could grow our log without
@@ -87,15 +91,15 @@ fn defer(
     };
     notify(tx, peer, &entry, notice)?;
     for displaced in &dropped {
-        tell_dropped(tx, peer, displaced)?;
+        notify_dropped(tx, peer, displaced)?;
     }
     Ok(())
 }
 
 /// Reads a backlog again. All of it is one step, so that nobody reads under a grant whose
 /// revocation still waits.
-pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
-    let mut backlog = Backlog::of(tx, id)?;
+pub(crate) fn retry_backlog(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+    let mut backlog = Backlog::load_or_default(tx, id)?;
     let mut settled = Vec::new();
     let mut has_unreadable = false;
     for entry in &backlog.entries {
@@ -104,9 +108,9 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         }
 
         let mut peer = Relationship::load(tx, id)?;
-        let payload = backlog.payload(tx, entry.sequence)?;
-        let mut verified = log::reread(tx, &peer, entry.sequence, payload)?;
-        let verdict = tx.attempt(|tx| kinds::hear(tx, &mut peer, &mut verified));
+        let payload = backlog.load_payload(tx, entry.sequence)?;
+        let mut verified = log::reload_verified(tx, &peer, entry.sequence, payload)?;
+        let verdict = tx.with_savepoint(|tx| kinds::dispatch(tx, &mut peer, &mut verified));
         has_unreadable |= verdict == Ok(Verdict::Unreadable);
 
         match verdict {
@@ -114,7 +118,7 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
             Ok(_) if has_unreadable => continue,
             Err(StepError::Fault(fault)) => return Err(fault.into()),
             // It was acknowledged long ago, so there is no message left to refuse.
-            Ok(_) | Err(_) => tell_dropped(tx, &Relationship::load(tx, id)?, entry)?,
+            Ok(_) | Err(_) => notify_dropped(tx, &Relationship::load(tx, id)?, entry)?,
         }
         settled.push(entry.sequence);
     }
@@ -123,7 +127,7 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
     Ok(())
 }
 
-fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> StepResult<()> {
+fn notify_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &DeferredEntry) -> StepResult<()> {
     let notice = Notice::Dropped {
         sequence: entry.sequence,
         kind: entry.kind,
@@ -136,10 +140,10 @@ fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> StepR
 fn notify(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    about: &Deferred,
+    about: &DeferredEntry,
     notice: Notice,
 ) -> StepResult<()> {
-    if about.is_unreadable && about.kind != Notice::KIND && peer.may_be_told() {
+    if about.is_unreadable && about.kind != Notice::KIND && peer.may_notify() {
         log::append(tx, peer, &notice, None)?;
     }
     Ok(())

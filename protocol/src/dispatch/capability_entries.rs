@@ -8,7 +8,7 @@ use crate::{
     peer::{
         capabilities::{self, Capabilities},
         domain,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
         watch_event,
@@ -28,7 +28,8 @@ use crate::{
 
 /// Appends the first entry of a pairing, with the proof of our domain and the terms that we accept.
 pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Paired) -> StepResult<()> {
-    let extras = Extras::of(domain::tell(tx, peer)?.as_ref()).with_some(sets::tell(tx, peer.id)?);
+    let extras = Extras::from_option(domain::announce(tx, peer)?.as_ref())
+        .with_optional(sets::mark_announced(tx, peer.id)?);
     begin_log_with(tx, peer, first, extras)
 }
 
@@ -40,25 +41,25 @@ pub(crate) fn begin_log_with(
     first: impl Into<Draft>,
     extras: Extras,
 ) -> StepResult<()> {
-    let speaks = Body::spoken();
-    let extras = peer.add_home(tx, extras.with(&speaks))?;
-    log::append_with(tx, peer, first, &extras, None)?;
+    let speaks = Body::supported_kinds();
+    let extras = peer.add_home_extras(tx, extras.with(&speaks))?;
+    log::append_with_extras(tx, peer, first, &extras, None)?;
     Capabilities {
-        told: speaks,
-        ..Capabilities::of(tx, peer.id)?
+        announced: speaks,
+        ..Capabilities::load_or_default(tx, peer.id)?
     }
     .save(tx, peer.id);
     Ok(())
 }
 
 /// Appends our list if it differs from the one last sent to the peer.
-pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let row = Capabilities::of(tx, peer.id)?;
-    let speaks = Body::spoken();
-    if row.told != speaks && peer.may_be_told() {
+pub(crate) fn announce_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    let row = Capabilities::load_or_default(tx, peer.id)?;
+    let speaks = Body::supported_kinds();
+    if row.announced != speaks && peer.may_notify() {
         log::append(tx, peer, &speaks, None)?;
         Capabilities {
-            told: speaks,
+            announced: speaks,
             ..row
         }
         .save(tx, peer.id);
@@ -68,10 +69,10 @@ pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> StepResul
 
 impl EntryHandler for Speaks {
     type Row = ();
-    const LINES: Lines = &[("log-speaks", &[])];
+    const LINES: LogMessages = &[("log-speaks", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -81,13 +82,17 @@ impl EntryHandler for Speaks {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        Ok(capabilities::heard(tx, peer.id, entry.body().clone())?)
+        Ok(capabilities::set_peer_capabilities(
+            tx,
+            peer.id,
+            entry.body().clone(),
+        )?)
     }
 }
 
 impl EntryHandler for Notice {
     type Row = ();
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-too-old", &["seq"]),
         ("log-dropped", &["seq"]),
         ("log-message-dropped", &[]),
@@ -95,7 +100,7 @@ impl EntryHandler for Notice {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -107,31 +112,31 @@ impl EntryHandler for Notice {
     ) -> StepResult<()> {
         if matches!(entry.body(), Self::TooOld { .. }) {
             Capabilities {
-                too_old: Some(tx.wall()),
-                ..Capabilities::of(tx, peer.id)?
+                reported_too_old_at: Some(tx.wall()),
+                ..Capabilities::load_or_default(tx, peer.id)?
             }
             .save(tx, peer.id);
         }
-        watch_event::of_peer(tx, peer, "notice");
-        threads::heard(tx, peer.id, entry.body())?;
-        Ok(breach::heard(tx, peer, entry.body())?)
+        watch_event::emit_for_peer(tx, peer, "notice");
+        threads::handle_notice(tx, peer.id, entry.body())?;
+        Ok(breach::store_notice(tx, peer, entry.body())?)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(match self {
             Self::TooOld { sequence, .. } => LogLine::new("log-too-old").fact("seq", sequence),
             Self::Dropped {
-                kind: threads::Said::KIND,
+                kind: threads::MessageEntry::KIND,
                 ..
             } => LogLine::new("log-message-dropped"),
             Self::Dropped { sequence, .. } => LogLine::new("log-dropped").fact("seq", sequence),
-            Self::Breach { touched, text, .. } => {
-                names.of_grants("log-breach", touched)?.fact("text", text)
-            }
+            Self::Breach { touched, text, .. } => names
+                .multi_grant_line("log-breach", touched)?
+                .fact("text", text),
         })
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         let Self::Breach { touched, .. } = self else {
             return false;
         };

@@ -6,7 +6,7 @@ use std::{marker::PhantomData, time::Duration};
 use crate::{
     model::{id::RelationshipId, time::Timestamp},
     peer::{
-        capabilities::unless_too_old, case::Case, log, pairing::erase_unconfirmed,
+        capabilities::ignore_peer_too_old, case::Case, log, pairing::erase_unconfirmed,
         relationship::Relationship,
     },
     sharing::recalls,
@@ -19,7 +19,7 @@ use crate::{
     },
     wire::{
         body::Resumed,
-        statement::{GRANT, Open},
+        statement::{GRANT_CASE, OpenCase},
     },
 };
 
@@ -27,7 +27,7 @@ macro_rules! cases {
     ($($case:ty,)*) => {
         const CASES: &[(u16, &dyn CaseType)] = &[$( (<$case>::TYPE, &PhantomData::<$case>), )*];
 
-        $( impl crate::peer::case::Listed for $case {} )*
+        $( impl crate::peer::case::Registered for $case {} )*
 
 #[deny(
             unreachable_patterns,
@@ -51,47 +51,52 @@ cases! {
 }
 
 /// Deadlines that one step looks at.
-const AT_ONCE: usize = 64;
+const DEADLINES_PER_STEP: usize = 64;
 
 /// One side's store, and its id of a relationship.
 pub type OneSide<'a, 'tx> = (&'a Tx<'tx>, RelationshipId);
 
 /// Acts on the deadlines that have passed. Returns the next one.
-pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
+pub(crate) fn run_due_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
     let due_at = |key: &Key| key.deadline_at();
-    for (key, row) in tx.scan::<Deadline>(&Key::table(Table::Ends), None, AT_ONCE)? {
+    for (key, row) in
+        tx.scan::<Deadline>(&Key::table(Table::Deadlines), None, DEADLINES_PER_STEP)?
+    {
         if due_at(&key) > tx.wall() {
             break;
         }
 
         match Relationship::find(tx, row.relationship)? {
-            Some(peer) if peer.state == PeerState::Pending => pairing_is_due(tx, &peer, row)?,
+            Some(peer) if peer.state == PeerState::Pending => {
+                handle_pairing_deadline(tx, &peer, row)?
+            }
             Some(peer) => {
                 // Older homes stored the deadlines of grants without a type.
-                if let Some((_, case_type)) =
-                    CASES.iter().find(|(case, _)| *case == row.case.max(GRANT))
+                if let Some((_, case_type)) = CASES
+                    .iter()
+                    .find(|(case, _)| *case == row.case.max(GRANT_CASE))
                 {
-                    case_type.wake(tx, &peer, key.deadline_case_id())?;
+                    case_type.handle_deadline(tx, &peer, key.deadline_case_id())?;
                 }
             }
-            None if row.case == WISH => tx.note(Note::Wish(key.deadline_case_id().into())),
+            None if row.case == WISH => tx.note(Note::WishDue(key.deadline_case_id().into())),
             None if row.case == OFFER => {
-                crate::exchanges::offers::wake(tx, key.deadline_case_id().into())?
+                crate::exchanges::offers::handle_deadline(tx, key.deadline_case_id().into())?
             }
             None => {}
         }
         tx.delete(&key);
     }
 
-    let next = tx.scan_raw(&Key::table(Table::Ends), None, 1)?;
+    let next = tx.scan_raw(&Key::table(Table::Deadlines), None, 1)?;
     Ok(next.first().map(|(key, _)| due_at(key)))
 }
 
 /// Erases a pairing that nobody confirmed. If our person did, the peer is redialled after 1, 2, 4,
 /// … up to 1,024 minutes.
-fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> StoreResult<()> {
+fn handle_pairing_deadline(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> StoreResult<()> {
     if !erase_unconfirmed(tx, peer, tx.now)? {
-        tx.touch(peer.id);
+        tx.note_has_news(peer.id);
         let retry_at = tx
             .wall()
             .after(Duration::from_secs(60 << row.tries.min(10)));
@@ -99,27 +104,27 @@ fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> StoreR
             tries: row.tries.saturating_add(1),
             ..row
         }
-        .set(tx, retry_at, peer.id);
+        .schedule(tx, retry_at, peer.id);
     }
     Ok(())
 }
 
 /// Lists all open cases with a peer, for the statement after a restore.
-pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Resumed> {
+pub(crate) fn build_statement(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Resumed> {
     let mut open = Vec::new();
     for (_, case_type) in CASES {
-        open.extend(case_type.open((tx, peer))?);
+        open.extend(case_type.list_open((tx, peer))?);
     }
-    Ok(Resumed::of(open))
+    Ok(Resumed::from_cases(open))
 }
 
 /// Reconciles each case with the peer's statement.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) -> StepResult<()> {
     for (_, case_type) in CASES {
-        case_type.resume(tx, peer, statement)?;
+        case_type.reconcile(tx, peer, statement)?;
     }
-    crate::exchanges::wishes::repeat_choices(tx, peer)?;
-    crate::exchanges::rights::repeat_undone(tx, peer)
+    crate::exchanges::wishes::resend_choices(tx, peer)?;
+    crate::exchanges::rights::resend_undone(tx, peer)
 }
 
 /// Whether a relationship is open, or has something left to exchange.
@@ -128,14 +133,17 @@ pub(crate) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreRe
         return Ok(true);
     }
     // A peer that follows the log of another copy of our home never acknowledges ours.
-    let is_ahead = log::own(tx, relationship)?.is_ahead() && !relationship.is_superseded();
-    Ok(is_ahead || remain(tx, relationship.id)? || recalls::is_open(tx, relationship)?)
+    let is_ahead =
+        log::load_own(tx, relationship)?.has_unacknowledged() && !relationship.is_superseded();
+    Ok(is_ahead
+        || has_unsettled(tx, relationship.id)?
+        || recalls::has_unconfirmed(tx, relationship)?)
 }
 
 /// Whether something remains to be settled after the end of a relationship.
-pub(crate) fn remain(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+pub(crate) fn has_unsettled(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     for (_, case_type) in CASES {
-        if case_type.remains((tx, peer))? {
+        if case_type.has_unsettled((tx, peer))? {
             return Ok(true);
         }
     }
@@ -154,13 +162,19 @@ pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreRes
 /// A type of case as a trait object, so that the types can be listed.
 trait CaseType {
     /// Acts on a deadline of the case with this id.
-    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> StepResult<()>;
+    fn handle_deadline(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16])
+    -> StepResult<()>;
     /// Lists the open cases of this type, for the statement after a restore.
-    fn open(&self, side: OneSide<'_, '_>) -> StoreResult<Vec<Open>>;
+    fn list_open(&self, side: OneSide<'_, '_>) -> StoreResult<Vec<OpenCase>>;
     /// Reconciles the cases of this type with the peer's statement.
-    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) -> StepResult<()>;
+    fn reconcile(
+        &self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        statement: &Resumed,
+    ) -> StepResult<()>;
     /// Whether a case of this type outlives the relationship and is not settled.
-    fn remains(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
+    fn has_unsettled(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
     /// The ids of our cases of this type that the other side lacks or sees differently.
     fn disagreements(
         &self,
@@ -170,45 +184,60 @@ trait CaseType {
 }
 
 impl<C: Case> CaseType for PhantomData<C> {
-    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> StepResult<()> {
+    fn handle_deadline(
+        &self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        id: [u8; 16],
+    ) -> StepResult<()> {
         match C::find(tx, peer.id, id.into())? {
-            Some(case) if !case.is_over() && case.due().is_some_and(|due| due <= tx.wall()) => {
-                case.overdue(peer, tx)
+            Some(case)
+                if !case.is_over() && case.deadline().is_some_and(|due| due <= tx.wall()) =>
+            {
+                case.on_deadline(peer, tx)
             }
-            Some(case) if case.is_over() => case.expire(peer, tx),
+            Some(case) if case.is_over() => case.on_deadline_after_end(peer, tx),
             _ => Ok(()),
         }
     }
 
-    fn open(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<Vec<Open>> {
+    fn list_open(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<Vec<OpenCase>> {
         let mut open = Vec::new();
-        for case in C::open_with(tx, peer)? {
+        for case in C::load_open_with(tx, peer)? {
             let (_, id) = case.key();
-            open.push(Open {
+            open.push(OpenCase {
                 case: C::TYPE,
                 id: id.into(),
                 mine: case.is_ours(),
-                state: case.state(),
+                state: case.stated_state(),
             });
-            open.extend(case.implies());
+            open.extend(case.implied_case());
         }
         Ok(open)
     }
 
-    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) -> StepResult<()> {
-        for case in C::with(tx, peer.id)? {
+    fn reconcile(
+        &self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        statement: &Resumed,
+    ) -> StepResult<()> {
+        for case in C::load_all_with(tx, peer.id)? {
             let (_, id) = case.key();
             let theirs = statement.find(C::TYPE, &id.into(), !case.is_ours());
             if theirs.is_some() || !case.is_settled() {
                 // The peer may have been restored on an older release. That must not stop the rest.
-                unless_too_old(case.resume(theirs, peer, tx))?;
+                ignore_peer_too_old(case.reconcile(theirs, peer, tx))?;
             }
         }
         Ok(())
     }
 
-    fn remains(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<bool> {
-        Ok(C::OUTLIVES && C::with(tx, peer)?.iter().any(|case| !case.is_settled()))
+    fn has_unsettled(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<bool> {
+        Ok(C::OUTLIVES_RELATIONSHIP
+            && C::load_all_with(tx, peer)?
+                .iter()
+                .any(|case| !case.is_settled()))
     }
 
     fn disagreements(
@@ -217,7 +246,7 @@ impl<C: Case> CaseType for PhantomData<C> {
         (their_tx, their_id): OneSide<'_, '_>,
     ) -> StoreResult<Vec<String>> {
         let mut ids = Vec::new();
-        for case in C::with(our_tx, our_id)?
+        for case in C::load_all_with(our_tx, our_id)?
             .iter()
             .filter(|case| case.is_ours())
         {

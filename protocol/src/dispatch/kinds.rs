@@ -8,8 +8,8 @@ use crate::{
         limits::ENTRY_MAX_BYTES,
     },
     peer::{
-        entry_handler::{self, EntryHandler, Lines, LogLine, Names, Verdict},
-        log::{self, Verified},
+        entry_handler::{self, EntryHandler, LogContext, LogLine, LogMessages, Verdict},
+        log::{self, VerifiedEntry},
         relationship::Relationship,
     },
     step::{
@@ -20,8 +20,8 @@ use crate::{
         body::{self, WireBody},
         dismissal::Dismissal,
         doubt::Doubt,
-        extras::{Extras, Speaks, Spoken, WithinLimits, even_numbers},
-        kept::Kept,
+        extras::{Extras, Speaks, SupportedKind, WithinLimits, known_even_extras},
+        kept::KeptMessage,
         kind::{Draft, EntryKind},
         notice::Notice,
     },
@@ -53,13 +53,13 @@ macro_rules! kinds {
         $( $(#[$only])* impl EntryKind for $body { const KIND: u16 = $number; } )*
         $( $(#[$only])* impl Coded for $body { const MAX_BYTES: usize = ENTRY_MAX_BYTES; } )*
 
-        const KINDS: &[Known] = &[$( $(#[$only])* Known {
+        const KINDS: &[KindInfo] = &[$( $(#[$only])* KindInfo {
             number: $number,
             name: stringify!($name),
             lines: <$body>::LINES,
             newest_version: <$body>::newest_version,
-            read: |bytes| <$body>::read(bytes).map(|(body, extras)| (Body::$name(body), extras)),
-            hear: entry_handler::hear::<$body>,
+            read: |bytes| <$body>::decode_body(bytes).map(|(body, extras)| (Body::$name(body), extras)),
+            handle: entry_handler::authorize_and_apply::<$body>,
         }, )*];
 
         impl From<&Body> for Draft {
@@ -87,17 +87,17 @@ macro_rules! kinds {
             }
 
             /// Describes it as a line of the relationship's history.
-            pub(crate) fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+            pub(crate) fn line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
                 match self {
-                    $( $(#[$only])* Self::$name(body) => body.line(names), )*
-                    Self::Unknown { kind, .. } => Ok(unread(*kind)),
+                    $( $(#[$only])* Self::$name(body) => body.log_line(names), )*
+                    Self::Unknown { kind, .. } => Ok(unreadable_line(*kind)),
                 }
             }
 
             /// Whether it belongs to the history of this grant.
             pub(crate) fn concerns(&self, grant: GrantId) -> bool {
                 match self {
-                    $( $(#[$only])* Self::$name(body) => body.concerns(grant), )*
+                    $( $(#[$only])* Self::$name(body) => body.concerns_grant(grant), )*
                     Self::Unknown { .. } => false,
                 }
             }
@@ -139,7 +139,7 @@ kinds! {
     32 => Withdrawn(crate::exchanges::offers::Withdrawn),
     33 => Chosen(crate::exchanges::offers::Chosen),
     34 => Device(crate::exchanges::devices::DeviceEntry),
-    35 => Said(crate::exchanges::threads::Said),
+    35 => Said(crate::exchanges::threads::MessageEntry),
     #[cfg(test)]
     9_000 => Greeted(crate::dispatch::test_versions::Greeted),
 }
@@ -147,21 +147,21 @@ kinds! {
 type Decoded = Result<(Body, Extras), DecodeError>;
 
 /// What the table has for one kind.
-struct Known {
+struct KindInfo {
     number: u16,
     name: &'static str,
-    lines: Lines,
+    lines: LogMessages,
     newest_version: fn() -> u16,
     read: fn(&[u8]) -> Decoded,
-    hear: fn(&mut Tx<'_>, &mut Relationship, &mut Verified) -> StepResult<Verdict>,
+    handle: fn(&mut Tx<'_>, &mut Relationship, &mut VerifiedEntry) -> StepResult<Verdict>,
 }
 
-fn known(kind: u16) -> Option<&'static Known> {
+fn find_kind(kind: u16) -> Option<&'static KindInfo> {
     KINDS.iter().find(|known| known.number == kind)
 }
 
-fn unread(kind: u16) -> LogLine {
-    LogLine::new(if known(kind).is_some() {
+fn unreadable_line(kind: u16) -> LogLine {
+    LogLine::new(if find_kind(kind).is_some() {
         "log-unreadable"
     } else {
         "log-unknown"
@@ -175,7 +175,7 @@ impl Body {
     /// # Errors
     /// A [`DecodeError`] if the bytes are malformed for a kind that this release knows.
     pub fn decode_with_extras(kind: u16, bytes: &[u8]) -> Decoded {
-        match known(kind).map(|known| (known.read)(bytes)) {
+        match find_kind(kind).map(|known| (known.read)(bytes)) {
             None | Some(Err(DecodeError::Unknown | DecodeError::Newer(_))) => {
                 let bytes = bytes.to_vec();
                 Ok((Self::Unknown { kind, bytes }, Extras::default()))
@@ -196,18 +196,20 @@ impl Body {
     /// The kinds, versions and even-numbered extras that this release reads (`docs/PROTOCOL.md`
     /// §9.8).
     #[must_use]
-    pub fn spoken() -> Speaks {
-        let spoken = |known: &Known| Spoken {
+    pub fn supported_kinds() -> Speaks {
+        let spoken = |known: &KindInfo| SupportedKind {
             kind: known.number,
             version: (known.newest_version)(),
-            extras: even_numbers(known.number),
+            extras: known_even_extras(known.number),
         };
-        let mut kinds: Vec<Spoken> = KINDS.iter().map(spoken).collect();
-        kinds.extend([Dismissal::KIND, Kept::KIND].map(|kind| Spoken {
-            kind,
-            version: 1,
-            extras: Vec::new(),
-        }));
+        let mut kinds: Vec<SupportedKind> = KINDS.iter().map(spoken).collect();
+        kinds.extend(
+            [Dismissal::KIND, KeptMessage::KIND].map(|kind| SupportedKind {
+                kind,
+                version: 1,
+                extras: Vec::new(),
+            }),
+        );
         kinds.sort_by_key(|spoken| spoken.kind);
         Speaks { kinds }
     }
@@ -215,7 +217,7 @@ impl Body {
     /// The name of its kind.
     #[must_use]
     pub fn name(&self) -> String {
-        match (known(self.kind()), self) {
+        match (find_kind(self.kind()), self) {
             (None, _) => format!("unknown kind {}", self.kind()),
             (Some(_), Self::Unknown { kind, .. }) => format!("unreadable kind {kind}"),
             (Some(known), _) => known.name.to_owned(),
@@ -230,39 +232,39 @@ impl Body {
 }
 
 /// Passes a verified entry to the handler of its kind.
-pub(crate) fn hear(
+pub(crate) fn dispatch(
     tx: &mut Tx<'_>,
     peer: &mut Relationship,
-    entry: &mut Verified,
+    entry: &mut VerifiedEntry,
 ) -> StepResult<Verdict> {
-    match known(entry.wire().kind) {
-        Some(known) => (known.hear)(tx, peer, entry),
+    match find_kind(entry.body().kind) {
+        Some(known) => (known.handle)(tx, peer, entry),
         None => Ok(Verdict::Unreadable),
     }
 }
 
 /// The log lines of all kinds.
-pub(crate) fn lines() -> impl Iterator<Item = Lines> {
+pub(crate) fn lines() -> impl Iterator<Item = LogMessages> {
     KINDS.iter().map(|known| known.lines)
 }
 
 /// Reads a stored entry of any kind. One that this version cannot read is returned as
 /// [`Body::Unknown`].
-pub fn kept_body(
+pub fn load_body(
     tx: &Tx<'_>,
     peer: &Relationship,
     log: LogId,
     sequence: u64,
 ) -> StoreResult<Option<(WireBody, Body)>> {
-    let Some(wire) = log::kept(tx, peer, log, sequence)? else {
+    let Some(wire) = log::load_body(tx, peer, log, sequence)? else {
         return Ok(None);
     };
-    let body = body_of(&wire);
+    let body = decode_stored(&wire);
     Ok(Some((wire, body)))
 }
 
 /// Decodes the body of a stored entry. One that this release can't read is [`Body::Unknown`].
-pub(crate) fn body_of(wire: &WireBody) -> Body {
+pub(crate) fn decode_stored(wire: &WireBody) -> Body {
     Body::decode(wire.kind, &wire.bytes).unwrap_or_else(|_| Body::Unknown {
         kind: wire.kind,
         bytes: wire.bytes.clone(),

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     peer::{
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         relationship::Relationship,
         watch_event,
     },
@@ -26,10 +26,10 @@ pub enum Greeted {
 
 impl EntryHandler for Greeted {
     type Row = ();
-    const LINES: Lines = &[];
+    const LINES: LogMessages = &[];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -43,11 +43,11 @@ impl EntryHandler for Greeted {
             Self::Waved => "waved",
             Self::Bowed => "bowed",
         };
-        watch_event::of_peer(tx, peer, event);
+        watch_event::emit_for_peer(tx, peer, event);
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new("log-unknown"))
     }
 }

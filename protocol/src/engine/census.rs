@@ -7,7 +7,7 @@
 
 use std::collections::BTreeMap;
 
-use super::Live;
+use super::EngineState;
 use crate::{
     model::{codec::Coded, id::RelationshipId, limits::RESEALED_AT_ONCE_MAX, time::Timestamp},
     peer::relationship::{Freeze, Relationship},
@@ -15,7 +15,7 @@ use crate::{
     sharing::grant::Grant,
     step::{
         command::{Command, Direction, NodeKind, PeerState, Status, StatusView, Ticket},
-        job::Round,
+        job::ResealRound,
         store::StoreResult,
         table::{Key, Table},
         tx::Tx,
@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// Rows that are in memory at once during the first count.
-const PAGE: usize = 250;
+const PAGE_SIZE: usize = 250;
 /// Pages that the first step counts. They cover all of a small home.
 const PAGES_FIRST: usize = 20;
 /// Pages that each later step counts.
@@ -49,13 +49,13 @@ pub(super) struct Census {
     held: OpenGrants,
     /// Columns that are still being delivered.
     backfills: i64,
-    /// The value last passed to [`Round::set_paced`] in this run.
+    /// The value last passed to [`ResealRound::set_paced`] in this run.
     is_paced: Option<bool>,
 }
 
 #[derive(Default)]
 struct OpenGrants {
-    all: i64,
+    total: i64,
     /// How many of them end at each time. A held grant stays open after its end, until its lender
     /// confirms that.
     ends: BTreeMap<Timestamp, i64>,
@@ -80,7 +80,7 @@ impl Census {
             let Some(after) = self.cursor.clone() else {
                 break;
             };
-            self.cursor = if Table::of(after.as_bytes()) == Some(Table::Grants) {
+            self.cursor = if Table::from_key(after.as_bytes()) == Some(Table::Grants) {
                 let last = self.count_page(tx, Table::Grants, &after, Self::count_grant)?;
                 Some(last.unwrap_or_else(|| Table::Relationships.into()))
             } else {
@@ -96,10 +96,10 @@ impl Census {
         tx: &Tx<'_>,
         table: Table,
         after: &Key,
-        count: Count<T>,
+        count: CountRow<T>,
     ) -> StoreResult<Option<Key>> {
-        let page = tx.scan::<T>(&Key::table(table), Some(after), PAGE)?;
-        let last = page.get(PAGE - 1).map(|(key, _)| key.clone());
+        let page = tx.scan::<T>(&Key::table(table), Some(after), PAGE_SIZE)?;
+        let last = page.get(PAGE_SIZE - 1).map(|(key, _)| key.clone());
         for (_, row) in page {
             count(self, row, 1);
         }
@@ -107,14 +107,14 @@ impl Census {
     }
 
     /// Updates the counts from a step's writes, as far as the first count has come.
-    fn follow(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
+    fn apply_writes(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         for (key, _) in tx.written_keys() {
             if self.cursor.as_ref().is_some_and(|cursor| key > *cursor) {
                 break;
             }
-            match Table::of(key.as_bytes()) {
-                Some(Table::Relationships) => self.count_again(tx, &key, Self::count_peer)?,
-                Some(Table::Grants) => self.count_again(tx, &key, Self::count_grant)?,
+            match Table::from_key(key.as_bytes()) {
+                Some(Table::Relationships) => self.recount_row(tx, &key, Self::count_peer)?,
+                Some(Table::Grants) => self.recount_row(tx, &key, Self::count_grant)?,
                 _ => {}
             }
         }
@@ -122,13 +122,13 @@ impl Census {
     }
 
     /// Subtracts a written row as it was before the step, and adds it as it is now.
-    fn count_again<T: Coded>(
+    fn recount_row<T: Coded>(
         &mut self,
         tx: &Tx<'_>,
         key: &Key,
-        count: Count<T>,
+        count: CountRow<T>,
     ) -> StoreResult<()> {
-        let old_row = tx.before(key)?;
+        let old_row = tx.get_committed(key)?;
         let new_row = tx.get(key)?;
         if let Some(row) = old_row {
             count(self, row, -1);
@@ -148,7 +148,7 @@ impl Census {
         }
 
         match peer.state {
-            PeerState::Paired if !peer.is_paused_there() => self.back += delta,
+            PeerState::Paired if !peer.is_paused_by_peer() => self.back += delta,
             PeerState::Paired | PeerState::Restored => self.away += delta,
             _ => {}
         }
@@ -171,7 +171,7 @@ impl Census {
         } else {
             &mut self.held
         };
-        grants.all += delta;
+        grants.total += delta;
         if let Some(end) = grant.not_after {
             let ending = grants.ends.entry(end).or_default();
             *ending += delta;
@@ -183,23 +183,23 @@ impl Census {
 }
 
 /// Adds a row to the counts (with a delta of 1), or subtracts it (-1).
-type Count<T> = fn(&mut Census, T, i64);
+type CountRow<T> = fn(&mut Census, T, i64);
 
 impl OpenGrants {
     fn active(&self, now: Timestamp) -> u64 {
         let expired: i64 = self.ends.range(..=now).map(|(_, count)| count).sum();
-        whole(self.all - expired)
+        non_negative(self.total - expired)
     }
 }
 
-fn whole(count: i64) -> u64 {
+fn non_negative(count: i64) -> u64 {
     u64::try_from(count).unwrap_or_default()
 }
 
-impl Live {
+impl EngineState {
     /// Answers `status` as soon as all is counted. It must be called before the step writes
     /// anything.
-    pub(super) fn status(&mut self, tx: &mut Tx<'_>, ticket: Ticket) -> StoreResult<()> {
+    pub(super) fn run_status(&mut self, tx: &mut Tx<'_>, ticket: Ticket) -> StoreResult<()> {
         let census = match &mut self.census {
             Some(census) => census,
             none => none.insert(Census::begin(tx)?),
@@ -216,7 +216,7 @@ impl Live {
     }
 
     /// Takes the next step of the first count. It must be called before the step writes anything.
-    pub(super) fn count_on(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+    pub(super) fn continue_census(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if let Some(census) = &mut self.census {
             census.count_pages(tx, PAGES_LATER)?;
         }
@@ -232,15 +232,15 @@ impl Live {
         let view = self.status_view(tx, census)?;
         if let Some(census) = &mut self.census {
             for ticket in census.waiting.drain(..) {
-                tx.reply(ticket, Ok(Status::output(view.clone())));
+                tx.reply(ticket, Ok(Status::box_output(view.clone())));
             }
         }
         Ok(())
     }
 
     fn status_view(&self, tx: &Tx<'_>, census: &Census) -> StoreResult<StatusView> {
-        let counts = record::counts(tx)?;
-        let addresses = self.reachable();
+        let counts = record::load_counts(tx)?;
+        let addresses = self.reachable_addresses();
         let due_marks = tx.count_up_to(&Key::table(Table::Due), DUE_COUNTED_MAX)? as u64;
         let mut older_than: Vec<_> = census.older_than.values().cloned().collect();
         older_than.sort();
@@ -248,15 +248,15 @@ impl Live {
         Ok(StatusView {
             name: self.settings.name.clone(),
             kind: self.settings.kind,
-            peers_paired: whole(census.paired),
-            peers_back: whole(census.back),
-            peers_away: whole(census.away),
-            peers_online: self.sessions.online() as u64,
+            peers_paired: non_negative(census.paired),
+            peers_back: non_negative(census.back),
+            peers_away: non_negative(census.away),
+            peers_online: self.sessions.connected_count() as u64,
             records: counts.records,
             fields: counts.fields,
             grants_given: census.given.active(tx.wall()),
             grants_held: census.held.active(tx.wall()),
-            due: (due_marks + whole(census.backfills)).min(DUE_COUNTED_MAX as u64),
+            due: (due_marks + non_negative(census.backfills)).min(DUE_COUNTED_MAX as u64),
             older_than,
             addresses,
         })
@@ -264,10 +264,10 @@ impl Live {
 
     /// Ends a step: counts what it wrote, and paces the resealing of a company that has grown
     /// large.
-    pub(super) fn count(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let is_company = self.settings.kind == NodeKind::Vendor;
+    pub(super) fn update_census(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let is_company = self.settings.kind == NodeKind::Company;
         match &mut self.census {
-            Some(census) => census.follow(tx)?,
+            Some(census) => census.apply_writes(tx)?,
             None if is_company && tx.started_job() => self.census = Some(Census::begin(tx)?),
             None => {}
         }
@@ -275,9 +275,9 @@ impl Live {
         if let Some(census) = &mut self.census
             && census.is_complete()
         {
-            let is_paced = is_company && whole(census.paired) > RESEALED_AT_ONCE_MAX;
+            let is_paced = is_company && non_negative(census.paired) > RESEALED_AT_ONCE_MAX;
             if census.is_paced.replace(is_paced) != Some(is_paced) {
-                Round::set_paced(tx, is_paced)?;
+                ResealRound::set_paced(tx, is_paced)?;
             }
         }
         Ok(())
@@ -293,7 +293,7 @@ mod tests {
     fn rows_that_change_on_either_side_of_the_cursor_are_counted_once() {
         let (mut ours, _) = Ours::with(Side::Inviter, &["one", "two", "three"], PeerState::Paired);
         ours.sees(|tx| {
-            let mut peers = Relationship::all(tx).unwrap();
+            let mut peers = Relationship::load_all(tx).unwrap();
             let mut census = Census {
                 cursor: Some(Key::relationship(peers[0].id)),
                 paired: 1,
@@ -304,7 +304,7 @@ mod tests {
                 peers[place].save(tx);
             }
 
-            census.follow(tx).unwrap();
+            census.apply_writes(tx).unwrap();
             census.count_pages(tx, 1).unwrap();
             assert_eq!((census.paired, census.cursor), (1, None));
         });

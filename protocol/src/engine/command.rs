@@ -9,7 +9,7 @@ mod reads;
 mod records;
 mod revoking;
 
-use super::{Live, waits::Telling};
+use super::{EngineState, pending_replies::PendingDelivery};
 use crate::{
     exchanges::rekey,
     model::{
@@ -32,9 +32,9 @@ use crate::{
         agreement::is_built_in,
         ask::{self, Ask},
         audit, delivery, gift, give_back,
-        grant::{Grant, Terms},
+        grant::{Grant, GrantTerms},
         grant_history,
-        lending::{give, split},
+        lending::{create_grant, split_off_answers},
         reading,
         staff::Login,
         suspended,
@@ -42,8 +42,8 @@ use crate::{
     },
     step::{
         command::{
-            self, AnyCommand, AnyOutput, Command, FieldView, GrantView, GrantedView, Hindrance,
-            ImportPage, Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
+            self, AnyCommand, AnyOutput, Command, DeliveryObstacle, FieldView, GrantView,
+            GrantedView, ImportPage, Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
         },
         store::StoreResult,
         task::AnyTask,
@@ -53,7 +53,7 @@ use crate::{
 };
 
 /// Whether this command is refused on a full disk. A task is refused only if it turns out to write.
-fn needs_room(command: &AnyCommand) -> bool {
+fn needs_disk_space(command: &AnyCommand) -> bool {
     matches!(
         command,
         AnyCommand::Set { .. }
@@ -75,43 +75,45 @@ fn needs_room(command: &AnyCommand) -> bool {
     )
 }
 
-impl Live {
+impl EngineState {
     /// Runs a command, and counts a new revision of a person's home if the command changed it.
-    pub(super) fn counted_command(
+    pub(super) fn run_command_and_count_revision(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         command: AnyCommand,
     ) -> StepResult<()> {
         let is_removal = revision::is_removal(&command);
-        self.command(tx, ticket, command)?;
+        self.run_command(tx, ticket, command)?;
         if self.settings.kind == NodeKind::Person {
-            revision::Revision::count(tx, is_removal)?;
+            revision::Revision::count_command(tx, is_removal)?;
         }
         Ok(())
     }
 
     /// Runs a command. An arm either yields the output, which is replied at once, or returns after
     /// arranging a reply of its own.
-    pub(super) fn command(
+    pub(super) fn run_command(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         command: AnyCommand,
     ) -> StepResult<()> {
-        if self.is_disk_full && needs_room(&command) {
+        if self.is_disk_full && needs_disk_space(&command) {
             return Err(Refusal::DiskFull {}.into());
         }
-        if self.settings.kind == NodeKind::Vendor {
+        if self.settings.kind == NodeKind::Company {
             tx.audit.actor.get_or_insert_with(Actor::default);
         }
 
         let output = match command {
-            AnyCommand::By(actor, command) => return self.run_as(tx, ticket, actor, *command),
-            AnyCommand::Riding(rider, command) => {
-                let written_before = tx.written();
-                self.command(tx, ticket, *command)?;
-                if tx.written() != written_before {
+            AnyCommand::WithActor(actor, command) => {
+                return self.run_as(tx, ticket, actor, *command);
+            }
+            AnyCommand::WithRider(rider, command) => {
+                let written_before = tx.write_totals();
+                self.run_command(tx, ticket, *command)?;
+                if tx.write_totals() != written_before {
                     rider.write(tx)?;
                 }
                 return Ok(());
@@ -119,38 +121,38 @@ impl Live {
             AnyCommand::ReadAudit { customer, by, page } => {
                 self.read_audit(tx, customer.as_deref(), by.as_deref(), &page)?
             }
-            AnyCommand::Task(task) => return self.task(tx, ticket, task),
+            AnyCommand::Task(task) => return self.run_task(tx, ticket, task),
             AnyCommand::WithAnswers(answers, command) => {
-                record::answers::fix(tx, answers)?;
-                return self.command(tx, ticket, *command);
+                record::answers::fix_for_month(tx, answers)?;
+                return self.run_command(tx, ticket, *command);
             }
-            AnyCommand::Noting(changed, command) => {
+            AnyCommand::RecordingChanges(changed, command) => {
                 tx.changed_names = Some(changed);
-                return self.command(tx, ticket, *command);
+                return self.run_command(tx, ticket, *command);
             }
             // Only a `Host` runs assistants, and it handles these commands itself.
             AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
                 return Err(Refusal::TooManyAgents { most: 0 }.into());
             }
             AnyCommand::LimitsReached {} => {
-                command::LimitsReached::output(self.limits_reached(tx)?)
+                command::LimitsReached::box_output(self.limits_reached(tx)?)
             }
-            AnyCommand::Status {} => return Ok(self.status(tx, ticket)?),
-            AnyCommand::Set { items, about } => return self.set(tx, ticket, &items, about),
-            AnyCommand::Import { page } => command::Import::output(self.import(tx, page)?),
+            AnyCommand::Status {} => return Ok(self.run_status(tx, ticket)?),
+            AnyCommand::Set { items, about } => return self.set_fields(tx, ticket, &items, about),
+            AnyCommand::Import { page } => command::Import::box_output(self.import_page(tx, page)?),
             AnyCommand::UndoImport {
                 import,
                 consent,
                 after,
-            } => command::UndoImport::output(self.undo_import(tx, &import, consent, after)?),
+            } => command::UndoImport::box_output(self.undo_import(tx, &import, consent, after)?),
             AnyCommand::Get {
                 paths, from: None, ..
-            } => command::Get::output(own_fields(tx, &paths)?),
+            } => command::Get::box_output(read_own_fields(tx, &paths)?),
             AnyCommand::Get {
                 paths,
                 from: Some(peer),
                 why,
-            } => return self.get_in_time(tx, ticket, paths, peer, why),
+            } => return self.get_lent_fields(tx, ticket, paths, peer, why),
             AnyCommand::List {
                 kind,
                 record,
@@ -165,7 +167,7 @@ impl Live {
                 };
                 self.list_records(tx, query)?
             }
-            AnyCommand::Remove { path } => return self.remove(tx, ticket, &path),
+            AnyCommand::Remove { path } => return self.remove_path(tx, ticket, &path),
             AnyCommand::Invite {
                 lifetime,
                 account,
@@ -178,50 +180,62 @@ impl Live {
                     customer,
                     ask,
                 };
-                self.invite(tx, invite)?
+                self.create_invitation(tx, invite)?
             }
             AnyCommand::AddCode { ask, at, app } => {
-                command::AddCode::output(self.add_code(tx, ask, at, app)?)
+                command::AddCode::box_output(self.add_code(tx, ask, at, app)?)
             }
-            AnyCommand::Codes {} => command::Codes::output(self.codes(tx)?),
-            AnyCommand::Accept { text, petname } => return self.accept(tx, ticket, &text, petname),
-            AnyCommand::Moved { text, peer } => return self.search(tx, ticket, &text, &peer),
-            AnyCommand::Pairing { id } => command::Pairing::output(self.pairings.look(tx, id)?),
+            AnyCommand::Codes {} => command::Codes::box_output(self.list_codes(tx)?),
+            AnyCommand::Accept { text, petname } => {
+                return self.accept_invitation(tx, ticket, &text, petname);
+            }
+            AnyCommand::Moved { text, peer } => {
+                return self.search_moved_peer(tx, ticket, &text, &peer);
+            }
+            AnyCommand::Pairing { id } => {
+                command::Pairing::box_output(self.pairings.load_view(tx, id)?)
+            }
             AnyCommand::AwaitPairing { id, seen } => {
                 return self.pairings.watch(tx, id, seen, ticket);
             }
-            AnyCommand::Confirm { id, words } => return self.confirm(tx, ticket, id, words),
+            AnyCommand::Confirm { id, words } => {
+                return self.confirm_pairing(tx, ticket, id, words);
+            }
             AnyCommand::Invitations {} => {
-                command::Invitations::output(self.pairings.invitations(tx)?)
+                command::Invitations::box_output(self.pairings.list_invitations(tx)?)
             }
             AnyCommand::CancelInvitations {} => {
                 self.pairings.cancel_all(tx)?;
-                command::CancelInvitations::output(self.pairings.invitations(tx)?)
+                command::CancelInvitations::box_output(self.pairings.list_invitations(tx)?)
             }
             AnyCommand::Peers {} => {
-                let mut peers = self.peer_views(tx, &Relationship::all(tx)?)?;
+                let mut peers = self.peer_views(tx, &Relationship::load_all(tx)?)?;
                 peers.sort_by(|one, other| one.peer.cmp(&other.peer));
-                command::Peers::output(peers)
+                command::Peers::box_output(peers)
             }
             AnyCommand::SomePeers { after, limit } => {
-                let page = view::page_of_peers(tx, after, limit)?;
-                command::SomePeers::output(self.peer_views(tx, &page)?)
+                let page = view::load_peer_page(tx, after, limit)?;
+                command::SomePeers::box_output(self.peer_views(tx, &page)?)
             }
             AnyCommand::Peer { name } => {
-                let relationship = Relationship::named(tx, &name)?;
-                command::Peer::output(self.peer_view(tx, &relationship)?)
+                let relationship = Relationship::resolve(tx, &name)?;
+                command::Peer::box_output(self.peer_view(tx, &relationship)?)
             }
             AnyCommand::Rename { old, new } => {
                 naming::rename(tx, &old, &new)?;
-                command::Rename::output(())
+                command::Rename::box_output(())
             }
-            AnyCommand::Sync { peer } => command::Sync::output(self.sync_now(tx, peer.as_deref())?),
-            AnyCommand::Forget { peer } => return self.forget(tx, ticket, &peer),
-            AnyCommand::Resume { peer } => command::Resume::output(self.resume(tx, &peer)?),
+            AnyCommand::Sync { peer } => {
+                command::Sync::box_output(self.sync_now(tx, peer.as_deref())?)
+            }
+            AnyCommand::Forget { peer } => return self.end_relationship(tx, ticket, &peer),
+            AnyCommand::Resume { peer } => {
+                command::Resume::box_output(self.resume_grants(tx, &peer)?)
+            }
             AnyCommand::AcceptBackup { peer } => {
-                restore::claim::accept(tx, &mut Relationship::named(tx, &peer)?)?;
+                restore::claim::approve_waiting_offer(tx, &mut Relationship::resolve(tx, &peer)?)?;
                 self.sync_now(tx, Some(&peer))?;
-                command::AcceptBackup::output(())
+                command::AcceptBackup::box_output(())
             }
             AnyCommand::Ask {
                 lending,
@@ -238,7 +252,7 @@ impl Live {
                 return self.send_ask(tx, ticket, request);
             }
             AnyCommand::WithdrawAsk { ask } => {
-                let mut ask = ask::open_of_ours(tx, &ask)?;
+                let mut ask = ask::find_open_outgoing(tx, &ask)?;
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Withdrawn, None);
             }
             AnyCommand::AnswerAsk {
@@ -258,7 +272,7 @@ impl Live {
                 return self.answer_ask(tx, ticket, answer);
             }
             AnyCommand::DeclineAsk { ask, reason } => {
-                let mut ask = ask::open_to_us(tx, &ask)?;
+                let mut ask = ask::find_open_incoming(tx, &ask)?;
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Declined, reason.as_deref());
             }
             AnyCommand::Grant { lending, lease } => {
@@ -270,12 +284,16 @@ impl Live {
                 purpose,
             } => {
                 let deliveries = self.give_record(tx, &peer, &items, purpose)?;
-                self.waits
-                    .tell(tx, ticket, command::Give::output(()), deliveries);
+                self.replies.reply_when_delivered(
+                    tx,
+                    ticket,
+                    command::Give::box_output(()),
+                    deliveries,
+                );
                 return Ok(());
             }
             AnyCommand::RevokeGrant { grant } => {
-                let grant = Grant::named_among(tx, &grant, Grant::is_ours)?;
+                let grant = Grant::find_by_prefix_where(tx, &grant, Grant::is_ours)?;
                 return self.revoke_grant(tx, ticket, grant);
             }
             AnyCommand::RevokePeer { peer, selectors } => {
@@ -283,14 +301,14 @@ impl Live {
             }
             AnyCommand::GiveBack { grant } => return self.give_back(tx, ticket, &grant),
             AnyCommand::RemoveGift { grant, after } => {
-                let held = give_back::held(tx, &grant)?;
-                let (removed, next) = gift::remove(tx, &held, after.as_ref())?;
+                let held = give_back::find_held(tx, &grant)?;
+                let (removed, next) = gift::remove_page(tx, &held, after.as_ref())?;
                 let field_count = removed
                     .iter()
                     .map(|record| record.fields.len() as u64)
                     .sum();
-                self.withdraw(tx, removed)?;
-                command::RemoveGift::output((field_count, next))
+                self.withdraw_removed_fields(tx, removed)?;
+                command::RemoveGift::box_output((field_count, next))
             }
             AnyCommand::ReadPeople {
                 people,
@@ -298,7 +316,7 @@ impl Live {
                 usage,
             } => {
                 let views = self.read_people(tx, &people, purposes.as_deref(), &usage)?;
-                command::ReadPeople::output(views)
+                command::ReadPeople::box_output(views)
             }
             AnyCommand::ReportUse {
                 peer,
@@ -307,8 +325,12 @@ impl Live {
                 reason,
             } => {
                 let delivery = self.report_use(tx, &peer, &paths, &purpose, &reason)?;
-                self.waits
-                    .tell(tx, ticket, command::ReportUse::output(()), vec![delivery]);
+                self.replies.reply_when_delivered(
+                    tx,
+                    ticket,
+                    command::ReportUse::box_output(()),
+                    vec![delivery],
+                );
                 return Ok(());
             }
             AnyCommand::ChooseOffer {
@@ -316,19 +338,19 @@ impl Live {
                 offer,
                 only,
                 terms,
-                shunned,
+                avoided_markets: shunned,
             } => {
                 let choice = command::ChooseOffer {
                     wish,
                     offer,
                     only,
                     terms,
-                    shunned,
+                    avoided_markets: shunned,
                 };
-                return self.choose(tx, ticket, choice);
+                return self.choose_offer(tx, ticket, choice);
             }
             AnyCommand::TakeChoice { post } => {
-                command::TakeChoice::output(self.take_choice(tx, &post)?)
+                command::TakeChoice::box_output(self.receive_choice(tx, &post)?)
             }
         };
         tx.reply(ticket, Ok(output));
@@ -345,15 +367,15 @@ impl Live {
     ) -> StepResult<()> {
         let Some(login_id) = actor.login_id() else {
             tx.audit.actor = Some(actor);
-            return self.command(tx, ticket, command);
+            return self.run_command(tx, ticket, command);
         };
 
         // The login is checked for each command, so a form that was opened before the login was
         // removed does nothing.
-        let login = Login::working(tx, login_id)?;
+        let login = Login::load_active(tx, login_id)?;
         actor.name = login.name;
         tx.audit.actor = Some(actor);
-        self.command_of_login(tx, ticket, login.role, command)
+        self.run_login_command(tx, ticket, login.role, command)
     }
 
     /// Lists a page of the audit, after storing the lines that are still in memory.
@@ -372,9 +394,9 @@ impl Live {
         };
         audit::list(tx, customer, by, &empty_page)?;
 
-        self.audit.write(tx)?;
+        self.audit.flush(tx)?;
         let lines = audit::list(tx, customer, by, page)?;
-        Ok(command::ReadAudit::output(lines))
+        Ok(command::ReadAudit::box_output(lines))
     }
 
     /// Lists our own records, or those that a peer lends to us.
@@ -387,23 +409,28 @@ impl Live {
         } = query;
         let listing = match (from, record) {
             (Some(peer), record) => {
-                let relationship = Relationship::named(tx, &peer)?;
-                let peer_time = self.sessions.time_at_least(relationship.id, tx.now.running);
+                let relationship = Relationship::resolve(tx, &peer)?;
+                let peer_time = self.sessions.peer_time(relationship.id, tx.now.running);
                 let record = record.as_ref();
                 let kind = kind.as_ref().or(record.map(|record| &record.kind));
                 reading::list(tx, &relationship, kind, record, None, peer_time, &page)?
             }
             (None, Some(record)) => Listing {
-                items: vec![record::one(tx, &record)?],
+                items: vec![record::describe(tx, &record)?],
                 next: None,
             },
             (None, None) => record::list(tx, kind.as_ref(), &page)?,
         };
-        Ok(command::List::output(listing))
+        Ok(command::List::box_output(listing))
     }
 
     fn peer_view(&self, tx: &Tx<'_>, relationship: &Relationship) -> StepResult<PeerView> {
-        Ok(view::peer(tx, relationship, &self.sessions, &self.dialler)?)
+        Ok(view::peer_view(
+            tx,
+            relationship,
+            &self.sessions,
+            &self.dialler,
+        )?)
     }
 
     fn peer_views(&self, tx: &Tx<'_>, relationships: &[Relationship]) -> StepResult<Vec<PeerView>> {
@@ -420,8 +447,8 @@ impl Live {
         ticket: Ticket,
         request: command::Ask,
     ) -> StepResult<()> {
-        let relationship = Relationship::paired(tx, &request.lending.peer)?;
-        let (ask, sequence) = ask::ask(
+        let relationship = Relationship::resolve_paired(tx, &request.lending.peer)?;
+        let (ask, sequence) = ask::create(
             tx,
             &relationship,
             &request.lending,
@@ -430,9 +457,10 @@ impl Live {
             request.benefit.as_deref(),
         )?;
 
-        let output = command::Ask::output(ask.shown.to_string());
-        let deliveries = vec![self.telling(&relationship, sequence)];
-        self.waits.tell(tx, ticket, output, deliveries);
+        let output = command::Ask::box_output(ask.shown_id.to_string());
+        let deliveries = vec![self.entry_delivery(&relationship, sequence)];
+        self.replies
+            .reply_when_delivered(tx, ticket, output, deliveries);
         Ok(())
     }
 
@@ -443,20 +471,20 @@ impl Live {
         ticket: Ticket,
         answer: command::AnswerAsk,
     ) -> StepResult<()> {
-        let ask = ask::open_to_us(tx, &answer.ask)?;
+        let ask = ask::find_open_incoming(tx, &answer.ask)?;
         let relationship = Relationship::load(tx, ask.relationship)?;
-        let relationship = Relationship::paired(tx, &relationship.petname)?;
+        let relationship = Relationship::resolve_paired(tx, &relationship.petname)?;
         if !ask.purpose.is_known() {
             let word = ask.purpose.to_string();
             let nearest = Purpose::parse(&word).err().unwrap_or_default().join(", ");
             return Err(Refusal::UnknownPurpose { word, nearest }.into());
         }
 
-        let selectors = chosen(&ask, answer.only)?;
+        let selectors = selectors_to_lend(&ask, answer.only)?;
         let default_end = agent::default_end(tx, &relationship, &ask)?;
         let chosen_terms = answer.terms.as_deref();
         let agreement = agreement_for(tx, &relationship, &ask.purpose, Some(ask.id), chosen_terms)?;
-        let terms = Terms {
+        let terms = GrantTerms {
             selectors,
             purpose: ask.purpose.clone(),
             mode: answer.mode.unwrap_or(ask.mode),
@@ -465,7 +493,7 @@ impl Live {
             ask: Some(ask.id),
             agreement: Some(agreement),
         };
-        self.grant(tx, ticket, &relationship, terms)
+        self.grant_and_reply(tx, ticket, &relationship, terms)
     }
 
     fn grant_without_ask(
@@ -482,10 +510,10 @@ impl Live {
             mode,
             terms,
         } = request.lending;
-        let relationship = Relationship::paired(tx, &peer)?;
+        let relationship = Relationship::resolve_paired(tx, &peer)?;
         let agreement = agreement_for(tx, &relationship, &purpose, None, terms.as_deref())?;
 
-        let terms = Terms {
+        let terms = GrantTerms {
             selectors,
             purpose,
             mode,
@@ -494,107 +522,121 @@ impl Live {
             ask: None,
             agreement: Some(agreement),
         };
-        self.grant(tx, ticket, &relationship, terms)
+        self.grant_and_reply(tx, ticket, &relationship, terms)
     }
 
     /// Runs a task. The reply waits until each peer that it wrote to has received that, or has
     /// proved unreachable.
-    fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> StepResult<()> {
+    fn run_task(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        task: Box<dyn AnyTask>,
+    ) -> StepResult<()> {
         let may_write = !self.is_disk_full || task.may_use_reserve();
-        let written_before = tx.written();
+        let written_before = tx.write_totals();
         let awaits_delivery = task.awaits_delivery();
         let output = task.run_boxed(tx)?;
-        if !may_write && tx.written() != written_before {
+        if !may_write && tx.write_totals() != written_before {
             return Err(Refusal::DiskFull {}.into());
         }
 
-        let removed = std::mem::take(&mut tx.removed);
-        self.withdraw(tx, removed)?;
-        let marked = std::mem::take(&mut tx.marked);
-        self.wait_for_all(tx, &marked)?;
-        self.cut_marked(tx, marked)?;
+        let removed = std::mem::take(&mut tx.removed_records);
+        self.withdraw_removed_fields(tx, removed)?;
+        let marked = std::mem::take(&mut tx.due_grants);
+        self.expedite_marked(tx, &marked)?;
+        self.deliver_marked(tx, marked)?;
 
         let mut deliveries = Vec::new();
-        for id in tx.take_touched() {
+        for id in tx.take_peers_with_news() {
             let peer = Relationship::load(tx, id)?;
             if awaits_delivery {
-                deliveries.push(self.telling_newest(tx, &peer)?);
+                deliveries.push(self.newest_entry_delivery(tx, &peer)?);
             }
-            self.wait_for(tx, &peer)?;
-            tx.touch(id);
+            self.add_to_waiting_list(tx, &peer)?;
+            tx.note_has_news(id);
         }
 
-        self.waits.tell(tx, ticket, output, deliveries);
+        self.replies
+            .reply_when_delivered(tx, ticket, output, deliveries);
         Ok(())
     }
 
     /// The pending delivery of our newest entry to a peer.
-    pub(super) fn telling_newest(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Telling> {
-        Ok(self.telling(peer, log::own(tx, peer)?.next - 1))
+    pub(super) fn newest_entry_delivery(
+        &self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+    ) -> StoreResult<PendingDelivery> {
+        Ok(self.entry_delivery(peer, log::load_own(tx, peer)?.next_sequence - 1))
     }
 
     /// The pending delivery of an entry, for which a reply waits. It waits only for a peer that is
     /// within reach.
-    pub(super) fn telling(&self, relationship: &Relationship, sequence: u64) -> Telling {
+    pub(super) fn entry_delivery(
+        &self,
+        relationship: &Relationship,
+        sequence: u64,
+    ) -> PendingDelivery {
         let because = match relationship.frozen {
             // The peer holds other entries of ours at these sequences, and accepts no replacements.
-            Some(Freeze::WeAreOlder) => Hindrance::OlderCopy,
+            Some(Freeze::WeAreOlder) => DeliveryObstacle::OlderCopy,
             // Two nodes claim to be the peer. Only one of them receives the entry, and the other
             // may be the real one.
             Some(Freeze::Replaced | Freeze::Contested | Freeze::ContestedWhileRestored) => {
-                Hindrance::Contested
+                DeliveryObstacle::Contested
             }
-            _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
-            _ if relationship.is_paused_there() => Hindrance::PausedThere,
-            _ => self.absence(relationship.id),
+            _ if relationship.doubts.paused_until.is_some() => DeliveryObstacle::Paused,
+            _ if relationship.is_paused_by_peer() => DeliveryObstacle::PausedThere,
+            _ => self.connection_hindrance(relationship.id),
         };
-        let sequence = (because == Hindrance::Unanswered).then_some(sequence);
-        let posting = Self::posting(relationship, because);
+        let sequence = (because == DeliveryObstacle::Unanswered).then_some(sequence);
+        let posting = Self::initial_post_stage(relationship, because);
 
-        Telling {
+        PendingDelivery {
             relationship: relationship.id,
-            peer: relationship.petname.clone(),
+            petname: relationship.petname.clone(),
             sequence,
-            because,
-            posting,
+            hindrance: because,
+            post_stage: posting,
             recall: None,
         }
     }
 
     /// Why a peer whose relationship is in order has not acknowledged an entry.
-    fn absence(&self, id: RelationshipId) -> Hindrance {
+    fn connection_hindrance(&self, id: RelationshipId) -> DeliveryObstacle {
         if self.is_within_reach(id) {
-            Hindrance::Unanswered
+            DeliveryObstacle::Unanswered
         } else if self.denials.are_repeated(id) {
-            Hindrance::Unrecognised
+            DeliveryObstacle::Unrecognised
         } else {
-            Hindrance::Offline
+            DeliveryObstacle::Offline
         }
     }
 
     /// Syncs with one peer or with all, dialling those that are not connected.
     fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> StepResult<Vec<PeerView>> {
-        let relationships = Relationship::named_or_all(tx, peer)?;
+        let relationships = Relationship::resolve_or_all(tx, peer)?;
         let mut peers = Vec::new();
         for relationship in relationships {
             match self.sessions.newest_mut(relationship.id) {
-                Some(session) => session.wanted = true,
+                Some(session) => session.needs_request = true,
                 None if !relationship.can_be_dialled() => {}
-                None => self.dialler.hurry(relationship.id, tx.now.running),
+                None => self.dialler.dial_now(relationship.id, tx.now.running),
             }
             peers.push(self.peer_view(tx, &relationship)?);
         }
 
-        self.dial(tx)?;
+        self.dial_due_peers(tx)?;
         Ok(peers)
     }
 
     /// Resumes a peer's grants that were suspended by a restore, or because a `*` changed its
     /// meaning.
-    fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> StepResult<Vec<GrantView>> {
-        let mut relationship = Relationship::named(tx, peer)?;
+    fn resume_grants(&mut self, tx: &mut Tx<'_>, peer: &str) -> StepResult<Vec<GrantView>> {
+        let mut relationship = Relationship::resolve(tx, peer)?;
         let is_restored = relationship.state == PeerState::Restored;
-        if is_restored && incarnation::waits(tx, &relationship)? {
+        if is_restored && incarnation::awaits_peer(tx, &relationship)? {
             return Err(Refusal::NotHeardYet {
                 peer: peer.to_owned(),
             }
@@ -603,14 +645,14 @@ impl Live {
 
         // Resuming our own grants does not also accept a peer that was restored too. That takes a
         // second command.
-        let was_paused = !is_restored && restore::claim::lift(tx, &mut relationship)?;
+        let was_paused = !is_restored && restore::claim::lift_pause(tx, &mut relationship)?;
         let mut resumed = if is_restored {
-            restore::resume(tx, &mut relationship)?
+            restore::resume_grants(tx, &mut relationship)?
         } else {
             Vec::new()
         };
         if was_paused {
-            resumed = Grant::open_with(tx, relationship.id)?;
+            resumed = Grant::load_open_with(tx, relationship.id)?;
             resumed.retain(|grant| grant.is_lending(tx.wall()));
         }
 
@@ -625,8 +667,8 @@ impl Live {
             return Ok(Vec::new());
         }
 
-        let relationship = Relationship::paired(tx, peer)?;
-        self.give_owed(tx, &relationship)?;
+        let relationship = Relationship::resolve_paired(tx, peer)?;
+        self.make_owed_gifts(tx, &relationship)?;
         for terms in suspended {
             let (grant, _) = self.lend(tx, &relationship, terms)?;
             resumed.push(grant);
@@ -634,14 +676,14 @@ impl Live {
 
         let mut views = Vec::new();
         for grant in resumed {
-            views.extend(view::grant(tx, &grant)?);
+            views.extend(view::grant_view(tx, &grant)?);
         }
-        if self.sessions.is_live(relationship.id) {
-            self.cut_all(tx, &relationship)?;
+        if self.sessions.is_connected(relationship.id) {
+            self.deliver_all_due(tx, &relationship)?;
             rekey::start_if_due(tx, &mut Relationship::load(tx, relationship.id)?)?;
         }
 
-        tx.touch(relationship.id);
+        tx.note_has_news(relationship.id);
         Ok(views)
     }
 
@@ -656,19 +698,23 @@ impl Live {
     ) -> StepResult<()> {
         let relationship = Relationship::load(tx, ask.relationship)?;
         let sequence = ask::end(tx, &relationship, ask, end, reason)?;
-        let deliveries = vec![self.telling(&relationship, sequence)];
-        self.waits
-            .tell(tx, ticket, command::DeclineAsk::output(()), deliveries);
+        let deliveries = vec![self.entry_delivery(&relationship, sequence)];
+        self.replies.reply_when_delivered(
+            tx,
+            ticket,
+            command::DeclineAsk::box_output(()),
+            deliveries,
+        );
         Ok(())
     }
 
     /// Makes a grant, and replies with its view once it is delivered.
-    fn grant(
+    fn grant_and_reply(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         relationship: &Relationship,
-        terms: Terms,
+        terms: GrantTerms,
     ) -> StepResult<()> {
         let selectors = terms.selectors.clone();
         let (grant, answers_grant) = self.lend(tx, relationship, terms)?;
@@ -676,7 +722,7 @@ impl Live {
         let lease_until = grant.lease_until(Some((tx.wall(), Timestamp::NEVER)));
         let view = GrantedView {
             signed: (!is_built_in(&grant.agreement))
-                .then(|| AgreementId::of(&grant.agreement).long()),
+                .then(|| AgreementId::from_hash(&grant.agreement).long()),
             mode: grant.mode,
             grant: grant.id.to_string(),
             peer: relationship.petname.clone(),
@@ -686,9 +732,9 @@ impl Live {
             lease_until,
         };
 
-        let deliveries = vec![self.telling_newest(tx, relationship)?];
-        self.waits
-            .tell(tx, ticket, command::Grant::output(view), deliveries);
+        let deliveries = vec![self.newest_entry_delivery(tx, relationship)?];
+        self.replies
+            .reply_when_delivered(tx, ticket, command::Grant::box_output(view), deliveries);
         Ok(())
     }
 
@@ -697,62 +743,62 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
-        terms: Terms,
+        terms: GrantTerms,
     ) -> StepResult<(Grant, Option<Grant>)> {
-        let (terms, answers_terms) = split(tx, relationship, terms)?;
-        let grant = give(tx, relationship, terms)?;
-        let grant = self.deliver_new(tx, relationship, grant)?;
+        let (terms, answers_terms) = split_off_answers(tx, relationship, terms)?;
+        let grant = create_grant(tx, relationship, terms)?;
+        let grant = self.deliver_new_grant(tx, relationship, grant)?;
         let Some(answers_terms) = answers_terms else {
             return Ok((grant, None));
         };
 
-        let answers_grant = give(tx, relationship, answers_terms)?;
-        let answers_grant = self.deliver_new(tx, relationship, answers_grant)?;
+        let answers_grant = create_grant(tx, relationship, answers_terms)?;
+        let answers_grant = self.deliver_new_grant(tx, relationship, answers_grant)?;
         Ok((grant, Some(answers_grant)))
     }
 
     /// Delivers as much of a new grant as is possible now.
-    fn deliver_new(
+    fn deliver_new_grant(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         mut grant: Grant,
     ) -> StepResult<Grant> {
         if let Some(ask) = grant.ask {
-            ask::answered_by(tx, relationship, ask, &grant)?;
+            ask::mark_answered(tx, relationship, ask, &grant)?;
         }
 
         // A `once` grant lends the present versions, so it is cut now even if the peer is offline.
         if grant.mode == Mode::Once {
             delivery::cut_once(tx, relationship, &mut grant)?;
-            if !self.sessions.is_live(relationship.id) {
+            if !self.sessions.is_connected(relationship.id) {
                 // The cells are queued, and none is delivered yet.
                 grant.delivered_through = 0;
                 grant.save(tx);
             }
         } else if self.is_within_reach(relationship.id) {
-            delivery::cut(tx, relationship, &mut grant)?;
+            delivery::cut_next_entry(tx, relationship, &mut grant)?;
         }
 
-        self.plan_renewal(tx, relationship)?;
-        grant_history::of_grant(tx, relationship, "granted", &grant, tx.wall());
+        self.schedule_head_renewal(tx, relationship)?;
+        grant_history::emit_for_grant(tx, relationship, "granted", &grant, tx.wall());
         Ok(grant)
     }
 }
 
-fn own_fields(tx: &Tx<'_>, paths: &[Path]) -> StepResult<Vec<FieldView>> {
+fn read_own_fields(tx: &Tx<'_>, paths: &[Path]) -> StepResult<Vec<FieldView>> {
     let mut views = Vec::new();
     for path in paths {
         match path {
-            Path::Field(path) => views.push(record::field(tx, path)?),
-            Path::Record(record) => views.extend(record::fields(tx, record)?),
+            Path::Field(path) => views.push(record::read_field(tx, path)?),
+            Path::Record(record) => views.extend(record::read_fields(tx, record)?),
         }
     }
     Ok(views)
 }
 
 /// The selectors to lend for an ask: the chosen ones, or else all.
-fn chosen(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
+fn selectors_to_lend(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
     if only.is_empty() {
         return Ok(ask.selectors().cloned().collect());
     }

@@ -8,13 +8,13 @@
 
 use std::collections::BTreeMap;
 
-use super::Live;
+use super::EngineState;
 use crate::{
     model::id::{Link, RelationshipId},
-    peer::{relationship::Relationship, unrecognised::Denied},
+    peer::{relationship::Relationship, unrecognised::UnrecognisedRow},
     step::{
         command::{NodeKind, PeerState},
-        effect::{Route, Serves},
+        effect::{BoxAudience, MarketRoute},
         store::StoreResult,
         table::Key,
         tx::Tx,
@@ -23,7 +23,7 @@ use crate::{
 
 /// Denials of the pairing's keys before the person is notified. The present keys are tried in
 /// between.
-const DENIALS: u32 = 2;
+const DENIALS_BEFORE_NOTICE: u32 = 2;
 /// The company's counter mailbox gets the second turn of dials, and then one in this many, which is
 /// about every four hours. A market limits how often an address may dial it, and the person may
 /// need those dials to pair again.
@@ -31,10 +31,10 @@ const COUNTER_EVERY: usize = 32;
 
 /// The denials by each of a person's companies since it last authenticated itself.
 #[derive(Default)]
-pub(super) struct Denials(BTreeMap<RelationshipId, Series>);
+pub(super) struct Denials(BTreeMap<RelationshipId, DenialSeries>);
 
 #[derive(Default)]
-struct Series {
+struct DenialSeries {
     count: u32,
     /// The counter has just denied a hello, so the next one goes there too.
     is_at_counter: bool,
@@ -44,9 +44,9 @@ struct Series {
 
 impl Denials {
     /// Restores the notice of an earlier run, if one is stored.
-    pub(super) fn take_up(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        if tx.has(&Key::denied(id))? {
-            self.0.entry(id).or_default().count = DENIALS;
+    pub(super) fn load_notice(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<()> {
+        if tx.has(&Key::unrecognised(id))? {
+            self.0.entry(id).or_default().count = DENIALS_BEFORE_NOTICE;
         }
         Ok(())
     }
@@ -55,28 +55,29 @@ impl Denials {
     pub(super) fn are_repeated(&self, id: RelationshipId) -> bool {
         self.0
             .get(&id)
-            .is_some_and(|series| series.count >= DENIALS)
+            .is_some_and(|series| series.count >= DENIALS_BEFORE_NOTICE)
     }
 }
 
-impl Live {
+impl EngineState {
     /// Whether we deny a hello that we do not recognise. A person never does, and neither does a
     /// relationship's mailbox. It depends on the link alone, so that nobody learns which routes
     /// exist.
-    pub(super) fn denies_over(&self, link: Link) -> bool {
-        self.settings.kind == NodeKind::Vendor
-            && (!link.is_through_market() || self.boxed.get(&link) == Some(&Serves::Counter))
+    pub(super) fn denies_unknown_hellos(&self, link: Link) -> bool {
+        self.settings.kind == NodeKind::Company
+            && (!link.is_through_market()
+                || self.mailbox_links.get(&link) == Some(&BoxAudience::Counter))
     }
 
     /// Notes where a dial goes, and returns its routes: the relationship's own, or now and then
     /// those to the counter.
-    pub(super) fn routes_of_turn(
+    pub(super) fn choose_routes(
         &mut self,
         tx: &Tx<'_>,
         peer: &Relationship,
         is_at_other_shard: bool,
-        own_routes: Vec<Route>,
-    ) -> StoreResult<Vec<Route>> {
+        own_routes: Vec<MarketRoute>,
+    ) -> StoreResult<Vec<MarketRoute>> {
         if self.settings.kind != NodeKind::Person {
             return Ok(own_routes);
         }
@@ -85,8 +86,8 @@ impl Live {
         let series = self.denials.0.entry(id).or_default();
         series.is_at_other_shard = is_at_other_shard;
         let is_counter_due = std::mem::take(&mut series.is_at_counter)
-            || self.dialler.turn_of(id) % COUNTER_EVERY == 1;
-        let counter_routes = if is_counter_due && series.count < DENIALS {
+            || self.dialler.address_turn(id) % COUNTER_EVERY == 1;
+        let counter_routes = if is_counter_due && series.count < DENIALS_BEFORE_NOTICE {
             peer.counter_routes(tx)?
         } else {
             Vec::new()
@@ -99,7 +100,7 @@ impl Live {
     }
 
     /// Handles a denied hello, after it was handled like any that failed.
-    pub(super) fn denied(
+    pub(super) fn on_hello_denied(
         &mut self,
         tx: &mut Tx<'_>,
         id: RelationshipId,
@@ -111,11 +112,11 @@ impl Live {
             return Ok(());
         };
 
-        let is_company = |peer: &Relationship| peer.their_profile.kind == NodeKind::Vendor;
+        let is_company = |peer: &Relationship| peer.their_profile.kind == NodeKind::Company;
         let Some(peer) = Relationship::find(tx, id)?.filter(is_company) else {
             return Ok(());
         };
-        if peer.state == PeerState::Pending || self.sessions.is_live(id) {
+        if peer.state == PeerState::Pending || self.sessions.is_connected(id) {
             return Ok(());
         }
 
@@ -123,10 +124,13 @@ impl Live {
             series.count = series.count.saturating_add(1);
         }
         series.is_at_counter = link.is_through_market();
-        self.dialler.denied(id, tx.now.running);
+        self.dialler.record_denial(id, tx.now.running);
 
-        if series.count >= DENIALS && !tx.has(&Key::denied(id))? {
-            tx.put(&Key::denied(id), &Denied { since: tx.wall() });
+        if series.count >= DENIALS_BEFORE_NOTICE && !tx.has(&Key::unrecognised(id))? {
+            tx.put(
+                &Key::unrecognised(id),
+                &UnrecognisedRow { since: tx.wall() },
+            );
             // Saving the relationship makes the caches of it refresh.
             peer.save(tx);
         }
@@ -134,10 +138,10 @@ impl Live {
     }
 
     /// Withdraws the notice, since the company has shown that it has the keys.
-    pub(super) fn recognised(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
+    pub(super) fn clear_denials(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         self.denials.0.remove(&id);
-        if self.settings.kind == NodeKind::Person && tx.has(&Key::denied(id))? {
-            tx.delete(&Key::denied(id));
+        if self.settings.kind == NodeKind::Person && tx.has(&Key::unrecognised(id))? {
+            tx.delete(&Key::unrecognised(id));
             if let Some(peer) = Relationship::find(tx, id)? {
                 peer.save(tx);
             }

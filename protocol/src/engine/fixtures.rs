@@ -33,7 +33,7 @@ use crate::{
     wire::{
         body::{Acknowledged, Profile},
         header::{ENTRY_DOMAIN, Header},
-        session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, Sync},
+        session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, SyncMessage},
     },
 };
 
@@ -124,7 +124,7 @@ pub fn now() -> Now {
 }
 
 fn settings() -> Settings {
-    Settings::new("ours", NodeKind::Vendor)
+    Settings::new("ours", NodeKind::Company)
 }
 
 pub fn vault(rng: &mut TestRng) -> Vault {
@@ -170,10 +170,10 @@ fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> Re
         their_log: log(other),
         signing: signing(side),
         agreement: agreement(side),
-        their_verify: signing(other).public().to_bytes(),
-        their_static: agreement(other).public(),
+        their_verify_key: signing(other).public().to_bytes(),
+        their_static_key: agreement(other).public(),
         keys: RelationshipSecret::next(&key("rekey"), key("one"), key("other"), peer.as_bytes())
-            .schedule(),
+            .into_key_schedule(),
     };
     let until = tx.wall().after(Duration::from_secs(600));
     let mut relationship = Relationship::create(tx, new, until).unwrap();
@@ -320,7 +320,7 @@ impl Ours {
 
         for effect in &step.effects {
             match effect {
-                Effect::Happened(happening) => {
+                Effect::Notify(happening) => {
                     self.happened
                         .push((happening.event, happening.peer.clone().unwrap_or_default()));
                 }
@@ -357,7 +357,7 @@ impl Ours {
     pub fn begins_again_with(&mut self, write: impl FnOnce(&mut Tx<'_>)) {
         let now = self.now();
         let vault = self.engine.vault_bytes(&mut self.rng);
-        let vault = Vault::read(&vault).unwrap().unlock_open().unwrap();
+        let vault = Vault::read(&vault).unwrap().unlock_unprotected().unwrap();
         let mut tx = Tx::new(&self.memory, &vault, &mut self.rng, now);
         write(&mut tx);
         let (batch, _) = tx.finish();
@@ -393,7 +393,7 @@ impl Ours {
         self.replies.clear();
         self.takes(Event::Command {
             ticket: Ticket(1),
-            command: command.erase(),
+            command: command.into_any(),
         });
         self.reply::<C>()
     }
@@ -416,7 +416,7 @@ impl Ours {
     /// Restarts our node as a node of this kind.
     pub fn starts_again_as(&mut self, kind: NodeKind) {
         let file = self.engine.vault_bytes(&mut self.rng);
-        let vault = Vault::read(&file).unwrap().unlock_open().unwrap();
+        let vault = Vault::read(&file).unwrap().unlock_unprotected().unwrap();
         let settings = Settings { kind, ..settings() };
         let (engine, step) =
             Engine::open(&self.memory, vault, settings, self.now(), &mut self.rng).unwrap();
@@ -612,7 +612,7 @@ impl Peer {
     fn hello(&mut self, ours: Side) -> (SessionInitiator, SessionRequest) {
         let session = self.session;
         self.step(|tx, relationship| {
-            let keys = relationship.speaking();
+            let keys = relationship.hello_keys();
             let role = if ours == Side::Inviter {
                 Side::Scanner
             } else {
@@ -630,10 +630,15 @@ impl Peer {
                 &keys.generation.to_le_bytes(),
             ]
             .concat();
-            let mine = relationship.agreement();
+            let mine = relationship.agreement_identity();
             let psk = keys.psk.key();
-            let started =
-                SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, tx.rng);
+            let started = SessionInitiator::start(
+                &mine,
+                &relationship.their_static_key,
+                &psk,
+                &prologue,
+                tx.rng,
+            );
             let (initiator, noise) = started.unwrap();
             let route = keys.their_route;
             let generation = keys.generation;
@@ -673,12 +678,12 @@ impl Peer {
                 &generation.to_le_bytes(),
             ]
             .concat();
-            let mine = relationship.agreement();
+            let mine = relationship.agreement_identity();
             let psk = keys.psk.key();
 
             let (noise, _) = answer(
                 &mine,
-                &relationship.their_static,
+                &relationship.their_static_key,
                 &psk,
                 &prologue,
                 noise,
@@ -705,18 +710,22 @@ impl Peer {
         self.step(|tx, relationship| {
             sequences
                 .map(|sequence| {
-                    log::wire_entry(tx, relationship.id.scope(relationship.my_log), sequence)
-                        .unwrap()
-                        .unwrap()
+                    log::load_wire_entry(
+                        tx,
+                        relationship.id.scope(relationship.my_first_log),
+                        sequence,
+                    )
+                    .unwrap()
+                    .unwrap()
                 })
                 .collect()
         })
     }
 
     /// A valid message with these entries.
-    pub fn message(&mut self, entries: Vec<crate::wire::header::WireEntry>) -> Sync {
+    pub fn message(&mut self, entries: Vec<crate::wire::header::WireEntry>) -> SyncMessage {
         self.step(|tx, relationship| {
-            let their = log::theirs(tx, &relationship).unwrap();
+            let their = log::load_peer(tx, &relationship).unwrap();
             let head = log::sign_head(
                 tx,
                 &relationship,
@@ -725,26 +734,26 @@ impl Peer {
             .unwrap();
             let have = Acknowledged {
                 log: their.log,
-                sequence: their.next - 1,
-                hash: their.last,
+                sequence: their.next_sequence - 1,
+                hash: their.last_hash,
             };
 
-            Sync {
+            SyncMessage {
                 heads: vec![head],
                 have: vec![have],
                 entries,
-                proof: log::receipt::proof(tx, &relationship, &their).unwrap(),
+                proof: log::acknowledgement::load_proof(tx, &relationship, &their).unwrap(),
             }
         })
     }
 
     /// A message that shows an entry which our key signed and our home does not have, as if the
     /// home were an older copy.
-    pub fn knows_more(&mut self, ours: &mut Ours, sequence: u64) -> Sync {
+    pub fn knows_more(&mut self, ours: &mut Ours, sequence: u64) -> SyncMessage {
         let message = self.message(Vec::new());
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, self.ours).unwrap();
-            let first = log::kept_header(tx, self.ours.scope(relationship.my_log), 1)
+            let first = log::load_header(tx, self.ours.scope(relationship.my_first_log), 1)
                 .unwrap()
                 .unwrap();
             let header = Header { sequence, ..first };
@@ -754,7 +763,7 @@ impl Peer {
             ]
             .concat();
 
-            Sync {
+            SyncMessage {
                 have: vec![Acknowledged {
                     log: header.log,
                     sequence,
@@ -767,7 +776,7 @@ impl Peer {
     }
 
     /// Sends a message to our node. `None` if there is no answer.
-    pub fn says(&mut self, ours: &mut Ours, sync: &Sync) -> Option<SessionAnswer> {
+    pub fn says(&mut self, ours: &mut Ours, sync: &SyncMessage) -> Option<SessionAnswer> {
         let counter = self.counter;
         let keys = self.keys.as_ref().expect("it said hello");
         self.counter += 1;
@@ -812,7 +821,7 @@ impl Peer {
 
             let keys = self.keys.take().expect("it said hello");
             self.hears(
-                Sync::decode(
+                SyncMessage::decode(
                     &keys
                         .open_message(counter, MessageKind::Request, &sealed)
                         .unwrap(),
@@ -841,14 +850,14 @@ impl Peer {
         &mut self,
         ours: &mut Ours,
         entries: Vec<crate::wire::header::WireEntry>,
-    ) -> Option<Sync> {
+    ) -> Option<SyncMessage> {
         let message = self.message(entries);
         let counter = self.counter;
         match self.says(ours, &message)? {
             SessionAnswer::Sealed { sealed } => {
                 let keys = self.keys.as_ref().expect("it said hello");
                 Some(
-                    Sync::decode(
+                    SyncMessage::decode(
                         &keys
                             .open_message(counter, MessageKind::Answer, &sealed)
                             .unwrap(),
@@ -861,7 +870,12 @@ impl Peer {
     }
 
     /// Appends an entry and sends it. `None` if there is no sealed answer.
-    pub fn claims(&mut self, ours: &mut Ours, body: &Body, payload: Option<&[u8]>) -> Option<Sync> {
+    pub fn claims(
+        &mut self,
+        ours: &mut Ours,
+        body: &Body,
+        payload: Option<&[u8]>,
+    ) -> Option<SyncMessage> {
         let sequence = self.writes(body, payload);
         let entries = self.entries(sequence..=sequence);
         self.tells(ours, entries)
@@ -876,14 +890,14 @@ impl Peer {
     }
 
     /// Receives a message's entries, and applies those of a key rotation.
-    pub fn hears(&mut self, said: Sync) {
+    pub fn hears(&mut self, said: SyncMessage) {
         for entry in said.entries {
             self.step(|tx, mut relationship| {
-                if let log::Received::New(verified) =
+                if let log::EntryReceived::New(verified) =
                     log::receive(tx, &relationship, &entry).unwrap()
-                    && let Some(step) = verified.wire().read()
+                    && let Some(step) = verified.body().decode_as()
                 {
-                    rekey::received(tx, &mut relationship, &step).unwrap();
+                    rekey::handle_step(tx, &mut relationship, &step).unwrap();
                 }
             });
         }

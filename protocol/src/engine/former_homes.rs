@@ -6,12 +6,12 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use super::{Live, boxes};
+use super::{EngineState, mailboxes};
 use crate::{
     model::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId, RouteId},
-        limits::FORMER_KEYS_KEPT,
+        limits::FORMER_KEYS_RETENTION,
         time::Timestamp,
     },
     operations::restore::{
@@ -36,7 +36,7 @@ const PROBE_EVERY: Duration = Duration::from_secs(3_600);
 #[derive(Default)]
 pub(super) struct Probes {
     /// Keyed by the outbound id of the dial, and later by that of the hello.
-    under_way: BTreeMap<OutboundId, (RelationshipId, KeySet)>,
+    in_flight: BTreeMap<OutboundId, (RelationshipId, KeySet)>,
     /// When the next probes are due, on the monotonic clock. `None` while no former keys are kept.
     pub(super) next_at: Option<Duration>,
     /// When the first pause ends.
@@ -45,19 +45,19 @@ pub(super) struct Probes {
 
 impl Probes {
     /// Whether this is the dial or the hello of a probe.
-    pub(super) fn has(&self, outbound_id: OutboundId) -> bool {
-        self.under_way.contains_key(&outbound_id)
+    pub(super) fn contains(&self, outbound_id: OutboundId) -> bool {
+        self.in_flight.contains_key(&outbound_id)
     }
 
     fn is_probing(&self, id: RelationshipId) -> bool {
-        self.under_way.values().any(|(probed, _)| *probed == id)
+        self.in_flight.values().any(|(probed, _)| *probed == id)
     }
 }
 
-impl Live {
+impl EngineState {
     /// Probes the former homes of all paused peers, ends the pauses that are over, and drops the
     /// former keys that have expired.
-    pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+    pub(super) fn probe_former_homes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let now = tx.now;
         let rows = tx.scan_all::<FormerKeys>(&Key::table(Table::FormerKeys))?;
         self.probes.next_at = (!rows.is_empty()).then_some(now.running + PROBE_EVERY);
@@ -65,12 +65,12 @@ impl Live {
 
         for (key, former) in rows {
             let id = key.relationship_id();
-            let Some(peer) = Relationship::find(tx, id)?.filter(Relationship::may_be_told) else {
+            let Some(peer) = Relationship::find(tx, id)?.filter(Relationship::may_notify) else {
                 former.expire(tx, id, now.wall);
                 continue;
             };
             let paused_until = peer.doubts.paused_until;
-            if paused_until.is_none() && !restore_key::ended_early(tx, id)? {
+            if paused_until.is_none() && !restore_key::was_pause_ended_early(tx, id)? {
                 former.expire(tx, id, now.wall);
                 continue;
             }
@@ -84,9 +84,9 @@ impl Live {
 
             if !self.probes.is_probing(id) {
                 for home in &former.homes {
-                    self.probe(tx, &peer, home);
+                    self.probe_home(tx, &peer, home);
                 }
-                self.lift_if_due(tx, id)?;
+                self.lift_pause_if_due(tx, id)?;
             }
         }
         Ok(())
@@ -94,52 +94,52 @@ impl Live {
 
     /// Dials the addresses and the mailboxes of a former home separately, since a thief may answer
     /// at the addresses.
-    fn probe(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, home: &FormerHome) {
+    fn probe_home(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, home: &FormerHome) {
         let Some(keys) = home.sets.first() else {
             return;
         };
 
         let mut routes = Vec::new();
         for former in &relationship.their_former_boxes {
-            if former.replaced_at.after(FORMER_KEYS_KEPT) == home.until
+            if former.replaced_at.after(FORMER_KEYS_RETENTION) == home.until
                 && let Some(market) = relationship.boxes.access_to(&former.address.market)
             {
-                routes.push(relationship.route(market.clone(), former.address.name));
+                routes.push(relationship.route_to(market.clone(), former.address.name));
             }
         }
 
         for (addresses, routes) in [(home.addresses.clone(), Vec::new()), (Vec::new(), routes)] {
             if !addresses.is_empty() || !routes.is_empty() {
-                let outbound_id = self.outbound_id();
+                let outbound_id = self.new_outbound_id();
                 self.probes
-                    .under_way
+                    .in_flight
                     .insert(outbound_id, (relationship.id, keys.duplicate()));
-                tx.effect(boxes::dial(outbound_id, addresses, routes));
+                tx.push_effect(mailboxes::dial_effect(outbound_id, addresses, routes));
             }
         }
     }
 
     /// Sends a hello with the former keys over the link that a probe has opened.
-    pub(super) fn probe_connected(
+    pub(super) fn on_probe_connected(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
         dial: OutboundId,
     ) -> StepResult<()> {
-        self.link_up(tx, link, Some(dial))?;
-        let Some((id, keys)) = self.probes.under_way.remove(&dial) else {
+        self.on_link_up(tx, link, Some(dial))?;
+        let Some((id, keys)) = self.probes.in_flight.remove(&dial) else {
             return Ok(());
         };
 
-        let outbound_id = self.outbound_id();
+        let outbound_id = self.new_outbound_id();
         let relationship = Relationship::load(tx, id)?;
         self.send_recall(tx, &relationship, link)?;
-        if let Some(bytes) = self
-            .sessions
-            .hello(tx, &relationship, &keys, link, outbound_id)
+        if let Some(bytes) =
+            self.sessions
+                .start_handshake(tx, &relationship, &keys, link, outbound_id)
         {
-            self.probes.under_way.insert(outbound_id, (id, keys));
-            tx.effect(Effect::Send {
+            self.probes.in_flight.insert(outbound_id, (id, keys));
+            tx.push_effect(Effect::Send {
                 outbound_id,
                 link,
                 channel: Channel::Session,
@@ -151,30 +151,32 @@ impl Live {
 
     /// Ends a probe. `answer` is the answer to its hello, or `None` if the dial or the hello
     /// failed.
-    pub(super) fn probe_ended(
+    pub(super) fn on_probe_ended(
         &mut self,
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
         answer: Option<&[u8]>,
     ) -> StepResult<()> {
-        let Some((id, _)) = self.probes.under_way.remove(&outbound_id) else {
+        let Some((id, _)) = self.probes.in_flight.remove(&outbound_id) else {
             return Ok(());
         };
 
         if let Some(hello) = self.sessions.take_hello(outbound_id) {
             let link = hello.link;
             if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
-                && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
+                && let Ok(session) = self
+                    .sessions
+                    .finish_handshake(hello, &noise, tx.now.running)
             {
                 // The former home still runs, so two nodes claim to be the peer.
-                claim::contest(tx, &mut Relationship::load(tx, id)?)?;
-                self.sessions.object(session, Objection::Replaced);
+                claim::freeze_as_contested(tx, &mut Relationship::load(tx, id)?)?;
+                self.sessions.set_objection(session, Objection::Replaced);
                 self.send_objection(tx, session);
             }
-            self.let_go(tx, link, None);
+            self.close_link_if_unused(tx, link, None);
             self.dial_again_later(tx, id);
         }
-        self.lift_if_due(tx, id)
+        self.lift_pause_if_due(tx, id)
     }
 
     /// Answers a hello that was made with former keys. It may be a replay, so nothing else happens
@@ -188,20 +190,20 @@ impl Live {
         generation: u32,
         noise: &[u8],
     ) -> StepResult<Option<Vec<u8>>> {
-        let former = FormerKeys::of(tx, relationship.id)?;
-        let mut sets = former.named(route, generation, tx.wall());
+        let former = FormerKeys::load_or_default(tx, relationship.id)?;
+        let mut sets = former.keys_for_hello(route, generation, tx.wall());
         let answer = sets.find_map(|set| {
             self.sessions
                 .answer_hello(tx, relationship, session, set, noise)
         });
         if answer.is_some() {
-            self.sessions.object(session, Objection::Replaced);
+            self.sessions.set_objection(session, Objection::Replaced);
         }
         Ok(answer)
     }
 
     /// Ends a peer's pause if its time is over and the last probes have found nobody.
-    fn lift_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+    fn lift_pause_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         let mut relationship = Relationship::load(tx, id)?;
         let is_due = relationship
             .doubts
@@ -209,10 +211,10 @@ impl Live {
             .is_some_and(|until| until <= tx.wall());
         if is_due
             && !self.probes.is_probing(id)
-            && claim::lift(tx, &mut relationship)?
-            && self.sessions.is_live(id)
+            && claim::lift_pause(tx, &mut relationship)?
+            && self.sessions.is_connected(id)
         {
-            self.cut_all(tx, &relationship)?;
+            self.deliver_all_due(tx, &relationship)?;
         }
         Ok(())
     }

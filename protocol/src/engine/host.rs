@@ -25,10 +25,11 @@ use crate::{
         time::Now,
     },
     peer::relationship::Relationship,
-    sharing::agent::{Agent, AgentId, Change, PERSON, VaultRow},
+    sharing::agent::{Agent, AgentChange, AgentId, PERSON, VaultRow},
     step::{
         command::{
-            self, AnyCommand, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre, downcast,
+            self, AnyCommand, Command, NodeKind, Outcome, PeerState, Ticket, WordsComparison,
+            downcast,
         },
         effect::{Channel, Effect, Message},
         event::Event,
@@ -39,11 +40,11 @@ use crate::{
 };
 
 /// Links and exchanges in memory are numbered from here. The network counts up from 1.
-const INSIDE: u64 = 1 << 63;
+const FIRST_INTERNAL_ID: u64 = 1 << 63;
 
 /// Whether a link leads to an assistant of this host.
-pub(super) fn is_inside(link: Link) -> bool {
-    link.0 >= INSIDE
+pub(super) fn is_internal(link: Link) -> bool {
+    link.0 >= FIRST_INTERNAL_ID
 }
 
 /// The ticket of the host's own commands whose reply it reads.
@@ -58,16 +59,16 @@ const LAST_TICKS: usize = 256;
 /// like a single [`Engine`].
 pub struct Host {
     person: Engine,
-    holders: BTreeMap<AgentId, Holder>,
-    last_number: u64,
+    assistants: BTreeMap<AgentId, Assistant>,
+    last_internal_id: u64,
     /// Rows of a removed assistant may still be in the store.
-    sweeps: bool,
+    may_have_orphaned_rows: bool,
 }
 
-struct Holder {
+struct Assistant {
     engine: Engine,
     /// The prefix under which its rows are stored.
-    space: [u8; 16],
+    namespace: [u8; 16],
     /// Its relationship id in the person's engine. `None` while the two are pairing.
     relationship: Option<RelationshipId>,
     link: Option<Link>,
@@ -111,35 +112,40 @@ impl Host {
         let (person, step) = Engine::open(view, vault, settings, now, rng)?;
         let mut host = Self {
             person,
-            holders: BTreeMap::new(),
-            last_number: INSIDE,
-            sweeps: true,
+            assistants: BTreeMap::new(),
+            last_internal_id: FIRST_INTERNAL_ID,
+            may_have_orphaned_rows: true,
         };
         let mut host_step = HostStep::new(&mut host, view, rng, now);
         host_step.step = step;
-        let agents = host_step.read(Agent::all)?;
+        let agents = host_step.read(Agent::load_all)?;
 
         // All are started first, since the person's engine dials all its peers at once.
         for agent in &agents {
-            let vault = host_step.load_vault(AgentId::of(&agent.name))?;
-            host_step.start(&agent.name, vault, agent.space, Some(agent.relationship))?;
+            let vault = host_step.load_vault(AgentId::from_name(&agent.name))?;
+            host_step.start_assistant(
+                &agent.name,
+                vault,
+                agent.key_prefix,
+                Some(agent.relationship),
+            )?;
         }
 
         for agent in agents {
-            let id = AgentId::of(&agent.name);
+            let id = AgentId::from_name(&agent.name);
             host_step.connect(id)?;
 
-            let is_restored = host_step.state(agent.relationship)? == PeerState::Restored;
+            let is_restored = host_step.peer_state(agent.relationship)? == PeerState::Restored;
             if is_restored {
                 // The assistant comes from the same backup, so it has no reason to pause the
                 // person.
                 let resume = command::Resume {
                     peer: PERSON.to_owned(),
                 };
-                host_step.run(Side::Agent(id), command_event(IGNORED, resume))?;
+                host_step.run_to_completion(Side::Agent(id), command_event(IGNORED, resume))?;
             }
             if is_restored || !is_protected {
-                host_step.tell(command::Forget {
+                host_step.command_person(command::Forget {
                     peer: agent.relationship.long(),
                 })?;
             }
@@ -168,15 +174,15 @@ impl Host {
                 ..
             }
         );
-        if self.holders.is_empty() && !self.sweeps && !is_host_command {
+        if self.assistants.is_empty() && !self.may_have_orphaned_rows && !is_host_command {
             return self.person.handle(event, now, rng, view);
         }
 
         let mut host_step = HostStep::new(self, view, rng, now);
         match event {
-            Event::Command { ticket, command } => host_step.command(ticket, command)?,
+            Event::Command { ticket, command } => host_step.run_command(ticket, command)?,
             Event::Tick => host_step.tick()?,
-            event => host_step.run(Side::Person, event)?,
+            event => host_step.run_to_completion(Side::Person, event)?,
         }
         host_step.finish()
     }
@@ -185,11 +191,11 @@ impl Host {
     /// [`Engine::wake_in`] of all engines.
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
-        if self.sweeps {
+        if self.may_have_orphaned_rows {
             return Some(Duration::ZERO);
         }
         let assistants = self
-            .holders
+            .assistants
             .values()
             .filter_map(|assistant| assistant.engine.wake_in(now));
         assistants.chain(self.person.wake_in(now)).min()
@@ -200,24 +206,24 @@ impl Host {
         &mut self.person
     }
 
-    fn number(&mut self) -> u64 {
-        self.last_number += 1;
-        self.last_number
+    fn new_internal_id(&mut self) -> u64 {
+        self.last_internal_id += 1;
+        self.last_internal_id
     }
 
-    fn is_due(&self, id: AgentId, now: Now) -> bool {
-        self.holders[&id].engine.wake_in(now) == Some(Duration::ZERO)
+    fn is_tick_due(&self, id: AgentId, now: Now) -> bool {
+        self.assistants[&id].engine.wake_in(now) == Some(Duration::ZERO)
     }
 
-    fn at(&self, link: Link) -> Option<AgentId> {
-        self.holders
+    fn assistant_at(&self, link: Link) -> Option<AgentId> {
+        self.assistants
             .iter()
             .find(|(_, assistant)| assistant.link == Some(link))
             .map(|(id, _)| *id)
     }
 
-    fn holder(&mut self, id: AgentId) -> &mut Holder {
-        self.holders
+    fn assistant_mut(&mut self, id: AgentId) -> &mut Assistant {
+        self.assistants
             .get_mut(&id)
             .expect("a holder is removed only when nothing is queued for it")
     }
@@ -238,46 +244,48 @@ impl<'a> HostStep<'a> {
     }
 
     /// Runs a command in the engine that it is for, or adds an assistant.
-    fn command(&mut self, ticket: Ticket, command: AnyCommand) -> StoreResult<()> {
+    fn run_command(&mut self, ticket: Ticket, command: AnyCommand) -> StoreResult<()> {
         let outcome = match command {
-            AnyCommand::AsAgent(id, command) if self.host.holders.contains_key(&id) => {
+            AnyCommand::AsAgent(id, command) if self.host.assistants.contains_key(&id) => {
                 self.connect(id)?;
                 let command = *command;
-                return self.run(Side::Agent(id), Event::Command { ticket, command });
+                return self.run_to_completion(Side::Agent(id), Event::Command { ticket, command });
             }
             AnyCommand::AsAgent(id, _) => Err(Refusal::NoAgent {
                 name: id.to_string(),
             }),
-            AnyCommand::AddAgent { name, company } => match self.add(name, company) {
-                Ok(()) => Ok((command::AddAgent::output(()), Vec::new())),
+            AnyCommand::AddAgent { name, company } => match self.add_assistant(name, company) {
+                Ok(()) => Ok((command::AddAgent::box_output(()), Vec::new())),
                 Err(StepError::Refused(refusal)) => Err(refusal),
                 Err(error) => return Err(error.into_fault()),
             },
-            command => return self.run(Side::Person, Event::Command { ticket, command }),
+            command => {
+                return self.run_to_completion(Side::Person, Event::Command { ticket, command });
+            }
         };
         self.step.effects.push(Effect::Reply { ticket, outcome });
         Ok(())
     }
 
     /// Creates an assistant with a vault of its own, and pairs it with the person.
-    fn add(&mut self, name: String, company: Option<String>) -> StepResult<()> {
-        self.ask(Side::Person, Change::MakeRoom(name.clone()))?;
+    fn add_assistant(&mut self, name: String, company: Option<String>) -> StepResult<()> {
+        self.call(Side::Person, AgentChange::FreeName(name.clone()))?;
 
-        let id = AgentId::of(&name);
+        let id = AgentId::from_name(&name);
         let mut namespace = [0; 16];
         self.rng.fill_bytes(&mut namespace);
         let (vault, _) = Vault::create(Protection::None, self.rng);
-        self.start(&name, vault, namespace, None)?;
+        self.start_assistant(&name, vault, namespace, None)?;
 
         let relationship = self.pair(id, &name)?;
-        self.host.holder(id).relationship = Some(relationship);
+        self.host.assistant_mut(id).relationship = Some(relationship);
         self.save_vault(id);
 
-        Ok(self.tell(Change::Add(Agent {
+        Ok(self.command_person(AgentChange::Add(Agent {
             name,
             company,
             relationship,
-            space: namespace,
+            key_prefix: namespace,
         }))?)
     }
 
@@ -288,72 +296,72 @@ impl<'a> HostStep<'a> {
         let failed = || StepError::from(Refusal::PairingFailed {});
         let confirm = |id| command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         };
 
         let invite = command::Invite::new(INVITATION_LIFETIME);
-        let (invitation, text, _) = self.ask(agent, invite)?;
+        let (invitation, text, _) = self.call(agent, invite)?;
         let accept = command::Accept {
             text,
             petname: None,
         };
-        let persons_pairing = self.ask(Side::Person, accept)?;
-        let agents_pairing = self.ask(agent, confirm(invitation))?;
-        self.ask(Side::Person, confirm(persons_pairing.id))?;
+        let persons_pairing = self.call(Side::Person, accept)?;
+        let agents_pairing = self.call(agent, confirm(invitation))?;
+        self.call(Side::Person, confirm(persons_pairing.id))?;
 
         let name_person = command::Rename {
             old: agents_pairing.peer.ok_or_else(failed)?,
             new: PERSON.to_owned(),
         };
-        self.ask(agent, name_person)?;
+        self.call(agent, name_person)?;
         let name_agent = command::Rename {
             old: persons_pairing.peer.ok_or_else(failed)?,
             new: name.to_owned(),
         };
-        self.ask(Side::Person, name_agent)?;
+        self.call(Side::Person, name_agent)?;
 
-        Ok(self.read(|tx| Relationship::paired(tx, name))?.id)
+        Ok(self.read(|tx| Relationship::resolve_paired(tx, name))?.id)
     }
 
     fn load_vault(&mut self, id: AgentId) -> StoreResult<Vault> {
         let row: Option<VaultRow> = self.read(|tx| tx.get(&id.key(Table::AgentVaults)))?;
-        let vault = row.and_then(|row| Vault::read(&row.0).ok()?.unlock_open().ok());
+        let vault = row.and_then(|row| Vault::read(&row.0).ok()?.unlock_unprotected().ok());
         vault.ok_or_else(|| StoreFault::damaged("an assistant's keys are missing"))
     }
 
     /// Opens an assistant's engine on its part of the store.
-    fn start(
+    fn start_assistant(
         &mut self,
         name: &str,
         vault: Vault,
         namespace: [u8; 16],
         relationship: Option<RelationshipId>,
     ) -> StoreResult<()> {
-        let id = AgentId::of(name);
+        let id = AgentId::from_name(name);
         let settings = Settings::new(name, NodeKind::Agent);
-        let view = Space {
+        let view = NamespacedView {
             all: Overlay::new(self.view, &self.step.writes),
-            space: namespace,
+            namespace,
         };
         let (engine, step) = Engine::open(&view, vault, settings, self.now, self.rng)?;
-        let assistant = Holder {
+        let assistant = Assistant {
             engine,
-            space: namespace,
+            namespace,
             relationship,
             link: None,
         };
-        self.host.holders.insert(id, assistant);
-        self.take(Side::Agent(id), step)?;
+        self.host.assistants.insert(id, assistant);
+        self.merge_step(Side::Agent(id), step)?;
 
-        let addresses = vec![address(namespace)];
-        self.run(Side::Agent(id), Event::Listening { addresses })
+        let addresses = vec![fake_address(namespace)];
+        self.run_to_completion(Side::Agent(id), Event::Listening { addresses })
     }
 
     /// Has the person's engine dial an assistant, unless the two are connected or still pairing.
     fn connect(&mut self, id: AgentId) -> StoreResult<()> {
-        let assistant = self.host.holder(id);
+        let assistant = self.host.assistant_mut(id);
         match (assistant.link, assistant.relationship) {
-            (None, Some(peer)) => self.tell(command::Sync {
+            (None, Some(peer)) => self.command_person(command::Sync {
                 peer: Some(peer.long()),
             }),
             _ => Ok(()),
@@ -363,42 +371,42 @@ impl<'a> HostStep<'a> {
     /// Ticks one engine. Only one works per tick, because the step in which the person's engine
     /// changes a key of its vault must write nothing.
     fn tick(&mut self) -> StoreResult<()> {
-        let mut assistants = self.host.holders.keys().copied();
-        match assistants.find(|id| self.host.is_due(*id, self.now)) {
-            Some(id) => self.run(Side::Agent(id), Event::Tick),
-            None if self.host.sweeps => self.sweep(),
-            None => self.run(Side::Person, Event::Tick),
+        let mut assistants = self.host.assistants.keys().copied();
+        match assistants.find(|id| self.host.is_tick_due(*id, self.now)) {
+            Some(id) => self.run_to_completion(Side::Agent(id), Event::Tick),
+            None if self.host.may_have_orphaned_rows => self.delete_orphaned_rows(),
+            None => self.run_to_completion(Side::Person, Event::Tick),
         }
     }
 
     /// Deletes one page of the rows that belong to no assistant.
-    fn sweep(&mut self) -> StoreResult<()> {
+    fn delete_orphaned_rows(&mut self) -> StoreResult<()> {
         let table = [Table::AgentRows.byte()];
         let mut after = None;
         while let Some((key, _)) = self.view.scan(&table, after.as_deref(), 1)?.pop() {
             let namespace = Key::from_stored(key).first_id();
             let is_used = self
                 .host
-                .holders
+                .assistants
                 .values()
-                .any(|assistant| assistant.space == namespace);
+                .any(|assistant| assistant.namespace == namespace);
             if is_used {
                 // Skip to the next namespace.
-                after = Some(within(namespace, &[u8::MAX]));
+                after = Some(namespaced_key(namespace, &[u8::MAX]));
                 continue;
             }
 
             let rows = self
                 .view
-                .scan(&within(namespace, &[]), None, STEP_WRITES_MAX)?;
-            self.host.sweeps = !rows.is_empty();
+                .scan(&namespaced_key(namespace, &[]), None, STEP_WRITES_MAX)?;
+            self.host.may_have_orphaned_rows = !rows.is_empty();
             for (key, _) in rows {
                 self.step.writes.delete(key);
             }
             return Ok(());
         }
 
-        self.host.sweeps = false;
+        self.host.may_have_orphaned_rows = false;
         Ok(())
     }
 
@@ -407,7 +415,7 @@ impl<'a> HostStep<'a> {
     fn finish(mut self) -> StoreResult<Step> {
         let assistants: Vec<_> = self
             .host
-            .holders
+            .assistants
             .iter()
             .map(|(id, assistant)| (*id, assistant.relationship))
             .collect();
@@ -426,7 +434,7 @@ impl<'a> HostStep<'a> {
     fn was_closed_in_this_step(&mut self, peer: RelationshipId) -> StoreResult<bool> {
         let key = Key::relationship(peer);
         let is_written = self.step.writes.written(key.as_bytes()).is_some();
-        Ok(is_written && self.state(peer)? == PeerState::Closed)
+        Ok(is_written && self.peer_state(peer)? == PeerState::Closed)
     }
 
     /// Lets an assistant confirm its purges, and then drops its engine. Later ticks delete its
@@ -434,15 +442,15 @@ impl<'a> HostStep<'a> {
     fn remove_assistant(&mut self, id: AgentId) -> StoreResult<()> {
         self.connect(id)?;
         for _ in 0..LAST_TICKS {
-            if self.host.is_due(id, self.now) {
-                self.run(Side::Agent(id), Event::Tick)?;
+            if self.host.is_tick_due(id, self.now) {
+                self.run_to_completion(Side::Agent(id), Event::Tick)?;
             }
         }
 
-        self.cut(id);
-        self.tell(Change::Remove(id))?;
-        self.host.holders.remove(&id);
-        self.host.sweeps = true;
+        self.disconnect(id);
+        self.command_person(AgentChange::Remove(id))?;
+        self.host.assistants.remove(&id);
+        self.host.may_have_orphaned_rows = true;
         Ok(())
     }
 
@@ -453,31 +461,31 @@ impl<'a> HostStep<'a> {
         query(&tx)
     }
 
-    fn state(&mut self, peer: RelationshipId) -> StoreResult<PeerState> {
+    fn peer_state(&mut self, peer: RelationshipId) -> StoreResult<PeerState> {
         Ok(self.read(|tx| Relationship::load(tx, peer))?.state)
     }
 
     /// Runs a command in one engine, and returns its output.
-    fn ask<C: Command>(&mut self, side: Side, command: C) -> StepResult<C::Output> {
-        self.run(side, command_event(AWAITED, command))?;
+    fn call<C: Command>(&mut self, side: Side, command: C) -> StepResult<C::Output> {
+        self.run_to_completion(side, command_event(AWAITED, command))?;
         let reply = self.reply.take().transpose()?;
         let (output, _) = reply.and_then(downcast).ok_or(Refusal::PairingFailed {})?;
         Ok(output)
     }
 
     /// Runs a command in the person's engine, and drops its reply.
-    fn tell(&mut self, command: impl Command) -> StoreResult<()> {
-        self.run(Side::Person, command_event(IGNORED, command))
+    fn command_person(&mut self, command: impl Command) -> StoreResult<()> {
+        self.run_to_completion(Side::Person, command_event(IGNORED, command))
     }
 
     /// Handles an event and all that follows from it between the engines.
-    fn run(&mut self, side: Side, event: Event) -> StoreResult<()> {
+    fn run_to_completion(&mut self, side: Side, event: Event) -> StoreResult<()> {
         self.queue.push_back((side, event));
         while let Some((side, event)) = self.queue.pop_front() {
-            let step = self.with(side, |engine, now, rng, view| {
+            let step = self.with_engine(side, |engine, now, rng, view| {
                 engine.handle(event, now, rng, view)
             })?;
-            self.take(side, step)?;
+            self.merge_step(side, step)?;
 
             // An engine answers at once or never.
             if self.queue.is_empty() {
@@ -490,7 +498,7 @@ impl<'a> HostStep<'a> {
     }
 
     /// Calls `work` with one engine and its view of the store.
-    fn with<T>(
+    fn with_engine<T>(
         &mut self,
         side: Side,
         work: impl FnOnce(&mut Engine, Now, &mut dyn CryptoRng, &dyn View) -> T,
@@ -499,10 +507,10 @@ impl<'a> HostStep<'a> {
         match side {
             Side::Person => work(&mut self.host.person, self.now, self.rng, &all),
             Side::Agent(id) => {
-                let assistant = self.host.holder(id);
-                let view = Space {
+                let assistant = self.host.assistant_mut(id);
+                let view = NamespacedView {
                     all,
-                    space: assistant.space,
+                    namespace: assistant.namespace,
                 };
                 work(&mut assistant.engine, self.now, self.rng, &view)
             }
@@ -510,13 +518,16 @@ impl<'a> HostStep<'a> {
     }
 
     /// Adds one engine's writes to the host's step, and performs its effects.
-    fn take(&mut self, side: Side, step: Step) -> StoreResult<()> {
+    fn merge_step(&mut self, side: Side, step: Step) -> StoreResult<()> {
         if let Side::Agent(id) = side {
-            let namespace = self.host.holder(id).space;
+            let namespace = self.host.assistant_mut(id).namespace;
             for (key, value) in step.writes.writes() {
                 match value {
-                    Some(value) => self.step.writes.put(within(namespace, key), value.to_vec()),
-                    None => self.step.writes.delete(within(namespace, key)),
+                    Some(value) => self
+                        .step
+                        .writes
+                        .put(namespaced_key(namespace, key), value.to_vec()),
+                    None => self.step.writes.delete(namespaced_key(namespace, key)),
                 }
             }
         } else {
@@ -525,14 +536,14 @@ impl<'a> HostStep<'a> {
         }
 
         for effect in step.effects {
-            self.perform(side, effect)?;
+            self.perform_effect(side, effect)?;
         }
         Ok(())
     }
 
     /// Performs an effect in memory if it is between the engines. The person's other effects, and
     /// all other replies, go to the driver.
-    fn perform(&mut self, side: Side, effect: Effect) -> StoreResult<()> {
+    fn perform_effect(&mut self, side: Side, effect: Effect) -> StoreResult<()> {
         match effect {
             Effect::Reply {
                 ticket: AWAITED,
@@ -542,13 +553,13 @@ impl<'a> HostStep<'a> {
                 ticket: IGNORED, ..
             } => {}
             Effect::Reply { .. } => self.step.effects.push(effect),
-            Effect::Protect { link } if is_inside(link) => {}
+            Effect::Protect { link } if is_internal(link) => {}
             Effect::Refuse {
-                exchange: Exchange(INSIDE..),
+                exchange: Exchange(FIRST_INTERNAL_ID..),
             } => {}
-            Effect::Close { link } if is_inside(link) => {
-                if let Some(id) = self.host.at(link) {
-                    self.cut(id);
+            Effect::Close { link } if is_internal(link) => {
+                if let Some(id) = self.host.assistant_at(link) {
+                    self.disconnect(id);
                 }
             }
             Effect::Send {
@@ -556,14 +567,14 @@ impl<'a> HostStep<'a> {
                 link,
                 channel,
                 message,
-            } if is_inside(link) => {
+            } if is_internal(link) => {
                 self.pass_request(side, outbound_id, link, channel, message)?;
             }
             Effect::Answer {
-                exchange: Exchange(number @ INSIDE..),
+                exchange: Exchange(number @ FIRST_INTERNAL_ID..),
                 message,
             } => {
-                if let Some(bytes) = self.bytes(side, message)?
+                if let Some(bytes) = self.message_bytes(side, message)?
                     && let Some((asker, outbound_id)) = self.requests.remove(&number)
                 {
                     self.queue
@@ -608,13 +619,13 @@ impl<'a> HostStep<'a> {
         channel: Channel,
         message: Message,
     ) -> StoreResult<()> {
-        let Some(bytes) = self.bytes(sender, message)? else {
+        let Some(bytes) = self.message_bytes(sender, message)? else {
             return Ok(());
         };
 
-        let exchange = Exchange(self.host.number());
+        let exchange = Exchange(self.host.new_internal_id());
         self.requests.insert(exchange.0, (sender, outbound_id));
-        if let Some(id) = self.host.at(link) {
+        if let Some(id) = self.host.assistant_at(link) {
             let receiver = match sender {
                 Side::Person => Side::Agent(id),
                 Side::Agent(_) => Side::Person,
@@ -630,8 +641,8 @@ impl<'a> HostStep<'a> {
         Ok(())
     }
 
-    fn bytes(&mut self, side: Side, message: Message) -> StoreResult<Option<Vec<u8>>> {
-        self.with(side, |engine, now, rng, view| {
+    fn message_bytes(&mut self, side: Side, message: Message) -> StoreResult<Option<Vec<u8>>> {
+        self.with_engine(side, |engine, now, rng, view| {
             engine.message_bytes(message, now, rng, view)
         })
     }
@@ -639,8 +650,9 @@ impl<'a> HostStep<'a> {
     /// Connects the person to the assistant that has this address. Any other dial goes to the
     /// driver.
     fn dial(&mut self, outbound_id: OutboundId, addresses: Vec<String>) {
-        let mut assistants = self.host.holders.iter();
-        let target = assistants.find(|(_, assistant)| addresses == [address(assistant.space)]);
+        let mut assistants = self.host.assistants.iter();
+        let target =
+            assistants.find(|(_, assistant)| addresses == [fake_address(assistant.namespace)]);
         let Some((&id, _)) = target else {
             self.step.effects.push(Effect::Dial {
                 outbound_id,
@@ -649,9 +661,9 @@ impl<'a> HostStep<'a> {
             return;
         };
 
-        self.cut(id);
-        let link = Link(self.host.number());
-        self.host.holder(id).link = Some(link);
+        self.disconnect(id);
+        let link = Link(self.host.new_internal_id());
+        self.host.assistant_mut(id).link = Some(link);
 
         let link_up = |outbound_id| Event::LinkUp { link, outbound_id };
         self.queue.push_back((Side::Agent(id), link_up(None)));
@@ -659,8 +671,8 @@ impl<'a> HostStep<'a> {
             .push_back((Side::Person, link_up(Some(outbound_id))));
     }
 
-    fn cut(&mut self, id: AgentId) {
-        if let Some(link) = self.host.holder(id).link.take() {
+    fn disconnect(&mut self, id: AgentId) {
+        if let Some(link) = self.host.assistant_mut(id).link.take() {
             self.queue
                 .push_back((Side::Agent(id), Event::LinkDown { link }));
             self.queue
@@ -670,8 +682,14 @@ impl<'a> HostStep<'a> {
 
     /// Queues the command that stores an assistant's vault among the person's rows.
     fn save_vault(&mut self, id: AgentId) {
-        let vault = VaultRow(self.host.holder(id).engine.vault_bytes(self.rng).to_vec());
-        let event = command_event(IGNORED, Change::Vault(id, vault));
+        let vault = VaultRow(
+            self.host
+                .assistant_mut(id)
+                .engine
+                .vault_bytes(self.rng)
+                .to_vec(),
+        );
+        let event = command_event(IGNORED, AgentChange::StoreVault(id, vault));
         self.queue.push_back((Side::Person, event));
     }
 }
@@ -679,38 +697,40 @@ impl<'a> HostStep<'a> {
 fn command_event(ticket: Ticket, command: impl Command) -> Event {
     Event::Command {
         ticket,
-        command: command.erase(),
+        command: command.into_any(),
     }
 }
 
 /// The address that an assistant claims to listen on. No such host can exist (RFC 6761).
-fn address(namespace: [u8; 16]) -> String {
+fn fake_address(namespace: [u8; 16]) -> String {
     format!("/dns/{:032x}.invalid/tcp/1", u128::from_be_bytes(namespace))
 }
 
 /// The key under which the home's store has an assistant's row.
-fn within(namespace: [u8; 16], key: &[u8]) -> Vec<u8> {
+fn namespaced_key(namespace: [u8; 16], key: &[u8]) -> Vec<u8> {
     [&[Table::AgentRows.byte()][..], &namespace, key].concat()
 }
 
 /// The store as one assistant's engine sees it.
-struct Space<'a> {
+struct NamespacedView<'a> {
     all: Overlay<'a>,
-    space: [u8; 16],
+    namespace: [u8; 16],
 }
 
-impl View for Space<'_> {
+impl View for NamespacedView<'_> {
     fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
-        self.all.get(&within(self.space, key))
+        self.all.get(&namespaced_key(self.namespace, key))
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
-        let after = after.map(|key| within(self.space, key));
-        let rows = self
-            .all
-            .scan(&within(self.space, prefix), after.as_deref(), limit)?;
+        let after = after.map(|key| namespaced_key(self.namespace, key));
+        let rows = self.all.scan(
+            &namespaced_key(self.namespace, prefix),
+            after.as_deref(),
+            limit,
+        )?;
 
-        let prefix_len = 1 + self.space.len();
+        let prefix_len = 1 + self.namespace.len();
         Ok(rows
             .into_iter()
             .map(|(key, value)| (key[prefix_len..].to_vec(), value))

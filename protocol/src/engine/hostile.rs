@@ -49,9 +49,9 @@ use crate::{
     },
     wire::{
         body::{
-            Answered, AskEnd, Asked, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted,
-            KeysChanged, KeysPayload, Read, Revoked, Served, ServedOutcome, ServedPayload, UseLine,
-            Used,
+            Answered, AskEnd, Asked, CellContent, CellContext, CellRef, Cells, CellsPayload,
+            Granted, KeysChanged, KeysPayload, Read, Revoked, Served, ServedOutcome, ServedPayload,
+            UseLine, Used,
         },
         session::SessionAnswer,
     },
@@ -74,7 +74,7 @@ pub(super) fn granted(id: GrantId) -> (Body, Vec<u8>) {
         not_after: None,
         lease_ms: Some(604_800_000),
         reads_per_hour: 0,
-        agreement: agreement::built_in(),
+        agreement: agreement::built_in_hash(),
     });
     (
         body,
@@ -100,10 +100,10 @@ fn cell_of(
 ) -> (CellRef, Vec<u8>) {
     let sealed = peer.step(|tx, relationship| {
         let selector = selector.parse().unwrap();
-        let agreement = agreement::built_in();
-        let place = CellPlace {
+        let agreement = agreement::built_in_hash();
+        let place = CellContext {
             relationship: &relationship.tag,
-            log: relationship.my_log,
+            log: relationship.my_first_log,
             grant,
             selector: &selector,
             record,
@@ -181,8 +181,8 @@ pub(super) fn sets(ours: &mut Ours, path: &str, text: &str) {
     let path: FieldPath = path.parse().unwrap();
     let items = vec![SetItem {
         path,
-        explicit: None,
-        schema: None,
+        explicit_type: None,
+        schema_type: None,
         input: Input::Typed(Value::text(text)),
     }];
     let about = items
@@ -214,7 +214,7 @@ fn lends_as(ours: &mut Ours, peer: &Peer, selector: &str, mode: Mode) -> GrantId
     let id = peer.ours;
     let lent = |grant: &Grant| grant.selectors[0].selector == selector.parse().unwrap();
     ours.sees(|tx| {
-        Grant::open_with(tx, id)
+        Grant::load_open_with(tx, id)
             .unwrap()
             .into_iter()
             .find(lent)
@@ -262,8 +262,8 @@ fn last_read(ours: &mut Ours, peer: &Peer) -> [u8; 16] {
     let id = peer.ours;
     ours.sees(|tx| {
         let relationship = Relationship::load(tx, id).unwrap();
-        let last = log::own(tx, &relationship).unwrap().next - 1;
-        match kinds::kept_body(tx, &relationship, relationship.my_log, last).unwrap() {
+        let last = log::load_own(tx, &relationship).unwrap().next_sequence - 1;
+        match kinds::load_body(tx, &relationship, relationship.my_first_log, last).unwrap() {
             Some((_, Body::Read(read))) => read.nonce,
             other => panic!("a live read: {other:?}"),
         }
@@ -401,7 +401,7 @@ fn what_nobody_could_read_is_refused_and_never_written() {
     ] {
         let (met, next) = peer.step(|tx, relationship| {
             let met = log::append(tx, &relationship, &body, payload);
-            (met, log::own(tx, &relationship).unwrap().next)
+            (met, log::load_own(tx, &relationship).unwrap().next_sequence)
         });
         assert_eq!(
             (met, next),
@@ -437,7 +437,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
         limit: 100,
         after: None,
     };
-    let Ok(Some(entries)) = ours.does(view::Log {
+    let Ok(Some(entries)) = ours.does(view::ListEntries {
         peer: None,
         since: None,
         page,
@@ -457,7 +457,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     for entry in &entries.items {
         let line = entry.summary.0;
         assert!(
-            view::lines().any(|(known, _)| *known == line),
+            view::message_ids().any(|(known, _)| *known == line),
             "{line} may be missing in a catalogue"
         );
     }
@@ -521,7 +521,7 @@ pub(super) fn begins_a_change(peer: &mut Peer) -> u64 {
     peer.step(|tx, mut relationship| {
         relationship.rekeyed_at = Timestamp::from_millis(0);
         rekey::start_if_due(tx, &mut relationship).unwrap();
-        log::own(tx, &relationship).unwrap().next - 1
+        log::load_own(tx, &relationship).unwrap().next_sequence - 1
     })
 }
 
@@ -531,8 +531,8 @@ fn change(ours: &mut Ours, id: RelationshipId) -> (u64, u32, bool) {
     ours.sees(|tx| {
         let relationship = Relationship::load(tx, id).unwrap();
         (
-            log::own(tx, &relationship).unwrap().next,
-            relationship.speaks,
+            log::load_own(tx, &relationship).unwrap().next_sequence,
+            relationship.hello_generation,
             relationship.rekey.is_some(),
         )
     })
@@ -567,7 +567,7 @@ fn a_change_of_keys_that_comes_too_early_waits_for_its_time_and_keeps_nothing_up
         limit: 100,
         after: None,
     };
-    let Ok(Some(asks)) = ours.does(view::Asks {
+    let Ok(Some(asks)) = ours.does(view::ListAsks {
         direction: None,
         only_open: false,
         page,
@@ -615,7 +615,11 @@ fn changes_of_keys_without_end_leave_two_generations() {
                 .scan_raw(&Key::table(Table::Routes), None, usize::MAX)
                 .unwrap()
                 .len();
-            (relationship.speaks, relationship.key_sets.len(), routes)
+            (
+                relationship.hello_generation,
+                relationship.key_sets.len(),
+                routes,
+            )
         });
 
         // The first route is kept for restores.
@@ -717,7 +721,7 @@ fn asks_that_were_withdrawn_are_not_counted_through() {
         limit: 100,
         after: None,
     };
-    let Ok(Some(asks)) = ours.does(view::Asks {
+    let Ok(Some(asks)) = ours.does(view::ListAsks {
         direction: None,
         only_open: false,
         page,
@@ -799,9 +803,14 @@ fn the_answer_to_a_live_read_does_not_outlive_a_removal() {
     let ready = |ours: &mut Ours| {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            let next = log::own(tx, &relationship).unwrap().next;
+            let next = log::load_own(tx, &relationship).unwrap().next_sequence;
             let entries = (1..next).filter_map(|sequence| {
-                log::wire_entry(tx, relationship.id.scope(relationship.my_log), sequence).unwrap()
+                log::load_wire_entry(
+                    tx,
+                    relationship.id.scope(relationship.my_first_log),
+                    sequence,
+                )
+                .unwrap()
             });
             entries.filter(|entry| !entry.payload.is_empty()).count()
         })

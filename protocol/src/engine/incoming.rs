@@ -1,6 +1,6 @@
 //! Routes the requests and answers of other nodes to their pairing or session.
 
-use super::{Live, host, resuming::Asking};
+use super::{EngineState, host, resuming::Requester};
 use crate::{
     link::session::Hello,
     model::{
@@ -21,9 +21,9 @@ use crate::{
     },
 };
 
-impl Live {
+impl EngineState {
     /// Answers or refuses a request on the pairing channel.
-    pub(super) fn pair_request(
+    pub(super) fn on_pair_request(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
@@ -34,28 +34,28 @@ impl Live {
             .ok()
             .filter(|request| self.may_pair(tx, link, request))
         else {
-            tx.effect(Effect::Refuse { exchange });
+            tx.push_effect(Effect::Refuse { exchange });
             return Ok(());
         };
 
-        let profile = self.first_profile(tx);
-        let answer = self.pairings.request(tx, link, request, &profile)?;
+        let profile = self.pairing_profile(tx);
+        let answer = self.pairings.on_request(tx, link, request, &profile)?;
         answer_or_refuse(tx, exchange, answer.map(|answer| answer.encode()));
         Ok(())
     }
 
     /// Sends a pairing's next request, if it has one.
-    pub(super) fn pairing_work(
+    pub(super) fn send_pair_request(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
         next_request: Option<(Link, PairRequest)>,
     ) {
         if let Some((link, request)) = next_request {
-            let outbound_id = self.outbound_id();
-            self.pairings.on_outbound(outbound_id, id);
+            let outbound_id = self.new_outbound_id();
+            self.pairings.register_outbound(outbound_id, id);
             let message = Message::Bytes(request.encode());
-            tx.effect(Effect::Send {
+            tx.push_effect(Effect::Send {
                 outbound_id,
                 link,
                 channel: Channel::Pair,
@@ -65,13 +65,13 @@ impl Live {
     }
 
     /// Routes the answer to a request of ours: that of a pairing, a hello or a sync.
-    pub(super) fn answered(
+    pub(super) fn on_answer(
         &mut self,
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
         bytes: &[u8],
     ) -> StepResult<()> {
-        if self.take_decline(tx, outbound_id) {
+        if self.finish_decline(tx, outbound_id) {
             return Ok(());
         }
 
@@ -95,7 +95,7 @@ impl Live {
     ) -> StepResult<()> {
         let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
         if matches!(answer, PairAnswer::NoSuchCode | PairAnswer::Failed)
-            && self.pair_through_boxes(tx, id)?
+            && self.retry_pairing_through_mailboxes(tx, id)?
         {
             return Ok(());
         }
@@ -106,35 +106,38 @@ impl Live {
             _ => None,
         };
         if let Some(refusal) = refusal
-            && self.pairings.turned_away(tx, id, refusal)
+            && self.pairings.retry_after_refusal(tx, id, refusal)
         {
             return Ok(());
         }
 
-        let profile = self.first_profile(tx);
-        let next_request = self.pairings.answered(tx, id, answer, &profile)?;
-        self.pairing_work(tx, id, next_request);
-        self.greet_chooser(tx, id)
+        let profile = self.pairing_profile(tx);
+        let next_request = self.pairings.on_answer(tx, id, answer, &profile)?;
+        self.send_pair_request(tx, id, next_request);
+        self.send_hello_to_chooser(tx, id)
     }
 
     /// Opens the session if the answer completes our handshake. Any other answer fails the hello.
     fn on_hello_answer(&mut self, tx: &mut Tx<'_>, hello: Hello, bytes: &[u8]) -> StepResult<()> {
         let id = hello.relationship;
         let link = hello.link;
-        let used_restore_keys = hello.has_pairings_keys();
+        let used_restore_keys = hello.uses_restore_keys();
 
         match SessionAnswer::decode(bytes) {
             Ok(SessionAnswer::Welcome { noise }) => {
-                match self.sessions.welcomed(hello, &noise, tx.now.running) {
-                    Ok(session) => self.proved(tx, session),
-                    Err(_) => self.not_welcome(tx, id, link),
+                match self
+                    .sessions
+                    .finish_handshake(hello, &noise, tx.now.running)
+                {
+                    Ok(session) => self.on_session_authenticated(tx, session),
+                    Err(_) => self.on_hello_failed(tx, id, link),
                 }
             }
             Ok(SessionAnswer::Unknown) => {
-                self.not_welcome(tx, id, link)?;
-                Ok(self.denied(tx, id, link, used_restore_keys)?)
+                self.on_hello_failed(tx, id, link)?;
+                Ok(self.on_hello_denied(tx, id, link, used_restore_keys)?)
             }
-            _ => self.not_welcome(tx, id, link),
+            _ => self.on_hello_failed(tx, id, link),
         }
     }
 
@@ -159,40 +162,44 @@ impl Live {
         };
 
         let head_sequence = message.sync.heads.last().map(|head| head.sequence());
-        self.said(tx, session, message, Asking::Us)?;
+        self.on_session_message(tx, session, message, Requester::Us)?;
         if let Some(sequence) = head_sequence {
-            self.note_older_copy(tx, session, sequence)?;
+            self.detect_older_copy(tx, session, sequence)?;
         }
-        self.note_rival(tx, session, counter)?;
+        self.detect_rival(tx, session, counter)?;
 
-        self.sessions.prefer_direct(session);
-        self.part(tx, session)?;
-        self.see_off(session);
-        self.end_if_spent(tx, session);
+        self.sessions.drop_detours(session);
+        self.disconnect_if_settled(tx, session)?;
+        self.disconnect_if_dismissed(session);
+        self.end_session_if_over_share(tx, session);
         Ok(())
     }
 
     /// Ends a session through a market once its peer has used up its share of the market.
-    fn end_if_spent(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
+    fn end_session_if_over_share(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
         if let Some(peer) = self.sessions.peer_of(session)
-            && !self.has_share(tx, session.link, peer)
+            && !self.check_market_share(tx, session.link, peer)
         {
             self.sessions.remove(session);
         }
     }
 
     /// Handles a request of ours that got no answer.
-    pub(super) fn failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> StepResult<()> {
-        if self.take_decline(tx, outbound_id) {
+    pub(super) fn on_request_failed(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+    ) -> StepResult<()> {
+        if self.finish_decline(tx, outbound_id) {
             return Ok(());
         }
 
         if let Some(id) = self.pairings.take_outbound(outbound_id) {
-            if !self.pair_through_boxes(tx, id)? {
-                self.pairings.unanswered(tx, id);
+            if !self.retry_pairing_through_mailboxes(tx, id)? {
+                self.pairings.on_unanswered(tx, id);
             }
         } else if let Some(hello) = self.sessions.take_hello(outbound_id) {
-            self.not_welcome(tx, hello.relationship, hello.link)?;
+            self.on_hello_failed(tx, hello.relationship, hello.link)?;
         } else if let Some((session, _)) = self.sessions.take_request(outbound_id) {
             self.drop_session(tx, session);
         }
@@ -200,7 +207,7 @@ impl Live {
     }
 
     /// Answers a request on the session channel: a hello, a recall or a sealed message.
-    pub(super) fn session_request(
+    pub(super) fn on_session_request(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
@@ -208,7 +215,7 @@ impl Live {
         bytes: &[u8],
     ) -> StepResult<()> {
         let Ok(request) = SessionRequest::decode(bytes) else {
-            tx.effect(Effect::Refuse { exchange });
+            tx.push_effect(Effect::Refuse { exchange });
             return Ok(());
         };
 
@@ -235,7 +242,7 @@ impl Live {
                     Some(message) => message,
                     None => Message::Bytes(SessionAnswer::Unknown.encode()),
                 };
-                tx.effect(Effect::Answer { exchange, message });
+                tx.push_effect(Effect::Answer { exchange, message });
                 Ok(())
             }
         }
@@ -252,15 +259,15 @@ impl Live {
     ) -> StepResult<Option<Vec<u8>>> {
         let link = session.link;
         let mut welcome = None;
-        if let Some(peer) = Relationship::routed(tx, route)?
-            && self.may_greet(tx, link, peer.id)?
-            && !is_assistant_outside(tx, &peer, link)?
+        if let Some(peer) = Relationship::find_by_route(tx, route)?
+            && self.accepts_hello(tx, link, peer.id)?
+            && !is_assistant_on_network(tx, &peer, link)?
         {
-            if !self.has_share(tx, link, peer.id) {
+            if !self.check_market_share(tx, link, peer.id) {
                 return Ok(None);
             }
 
-            if let Some(keys) = restore::keys_to_answer(tx, &peer, generation)? {
+            if let Some(keys) = restore::keys_for_answer(tx, &peer, generation)? {
                 welcome = self.sessions.answer_hello(tx, &peer, session, &keys, noise);
             }
             if welcome.is_none() {
@@ -269,7 +276,7 @@ impl Live {
         }
 
         // An unknown route is answered like a failed handshake.
-        if welcome.is_none() && self.denies_over(link) {
+        if welcome.is_none() && self.denies_unknown_hellos(link) {
             return Ok(Some(SessionAnswer::Unknown.encode()));
         }
         Ok(welcome)
@@ -284,19 +291,19 @@ impl Live {
         counter: u64,
         sealed: &[u8],
     ) -> StepResult<Option<Message>> {
-        self.end_if_spent(tx, session);
+        self.end_session_if_over_share(tx, session);
         if self.sessions.get_mut(session).is_none() {
             return Ok(None);
         }
 
         let message = self.sessions.open_request(session, counter, sealed)?;
-        self.proved(tx, session)?;
-        self.said(tx, session, message, Asking::Them)?;
+        self.on_session_authenticated(tx, session)?;
+        self.on_session_message(tx, session, message, Requester::Them)?;
         if self.sessions.get_mut(session).is_none() {
             return Ok(None);
         }
 
-        self.carried_by_answer(tx, session)?;
+        self.piggyback_on_answer(tx, session)?;
         Ok(Some(Message::SyncAnswer { session, counter }))
     }
 }
@@ -304,16 +311,16 @@ impl Live {
 /// Answers a request with these bytes, or refuses it if there are none.
 fn answer_or_refuse(tx: &mut Tx<'_>, exchange: Exchange, answer: Option<Vec<u8>>) {
     match answer {
-        Some(bytes) => tx.effect(Effect::Answer {
+        Some(bytes) => tx.push_effect(Effect::Answer {
             exchange,
             message: Message::Bytes(bytes),
         }),
-        None => tx.effect(Effect::Refuse { exchange }),
+        None => tx.push_effect(Effect::Refuse { exchange }),
     }
 }
 
 /// Whether one of our assistants connects over the network. Only somebody with a backup, which
 /// holds its keys, would.
-fn is_assistant_outside(tx: &Tx<'_>, peer: &Relationship, link: Link) -> StepResult<bool> {
-    Ok(!host::is_inside(link) && Agent::is(tx, peer)?)
+fn is_assistant_on_network(tx: &Tx<'_>, peer: &Relationship, link: Link) -> StepResult<bool> {
+    Ok(!host::is_internal(link) && Agent::is_agent(tx, peer)?)
 }

@@ -2,7 +2,7 @@
 //!
 //! This is the only way in, for the message of a session and for a kept message alike.
 
-use super::{Live, sync::Heard};
+use super::{EngineState, sync::WaitEvent};
 use crate::{
     dispatch::admission,
     exchanges::threads,
@@ -18,10 +18,10 @@ use crate::{
     peer::{
         budget,
         case::Case,
-        concern::{Noted, Quota},
+        concern::{Quota, StoredConcerns},
         log::{
-            self, HeadReceived, Received,
-            receipt::{self, Claim},
+            self, EntryReceived, HeadReceived,
+            acknowledgement::{self, AckVerdict},
         },
         relationship::{Freeze, Relationship},
         watch_event,
@@ -33,7 +33,7 @@ use crate::{
         table::Key,
         tx::{Note, StepResult, Tx},
     },
-    wire::{doubt::Doubt, header::SignedHead, session::Sync},
+    wire::{doubt::Doubt, header::SignedHead, session::SyncMessage},
 };
 
 /// How a message arrived.
@@ -48,10 +48,15 @@ pub(super) enum Source {
     },
 }
 
-impl Live {
+impl EngineState {
     /// Processes one message: verifies its `have`, applies its entries, then records the `have`,
     /// and last processes its heads.
-    pub(super) fn sync(&mut self, tx: &mut Tx<'_>, source: Source, sync: Sync) -> StepResult<()> {
+    pub(super) fn receive_sync(
+        &mut self,
+        tx: &mut Tx<'_>,
+        source: Source,
+        sync: SyncMessage,
+    ) -> StepResult<()> {
         let (id, session) = match source {
             Source::Kept { peer, .. } => (peer, None),
             Source::Session(session) => match self.sessions.get_mut(session) {
@@ -59,11 +64,11 @@ impl Live {
                 None => return Ok(()),
             },
         };
-        let noted_before = Noted::of(tx, id)?;
+        let noted_before = StoredConcerns::load_or_default(tx, id)?;
         let mut noted = noted_before;
-        let claims = self.judge_have(tx, id, &sync, &mut noted)?;
+        let claims = self.verify_have(tx, id, &sync, &mut noted)?;
         match source {
-            Source::Kept { is_fresh: true, .. } => self.recognised(tx, id)?,
+            Source::Kept { is_fresh: true, .. } => self.clear_denials(tx, id)?,
             // Anybody can replay an old post, so its false claims are not held against the peer.
             Source::Kept {
                 is_fresh: false, ..
@@ -71,9 +76,9 @@ impl Live {
             Source::Session(_) => {}
         }
 
-        let mut needs_request = self.take_entries(tx, id, session, &sync, &mut noted)?;
+        let mut needs_request = self.receive_entries(tx, id, session, &sync, &mut noted)?;
         let Some(mut relationship) = Relationship::find(tx, id)? else {
-            self.sessions.drop_peer(id);
+            self.sessions.remove_peer(id);
             return Ok(());
         };
         needs_request |= self.record_acknowledgements(tx, &relationship, session, claims)?;
@@ -84,7 +89,7 @@ impl Live {
             } else {
                 None
             };
-            self.take_head(tx, &mut relationship, head, noted)?;
+            self.receive_head(tx, &mut relationship, head, noted)?;
 
             let has_session_ended =
                 session.is_some_and(|session| self.sessions.get_mut(session).is_none());
@@ -92,27 +97,27 @@ impl Live {
                 return Ok(());
             }
         }
-        if let Some(head) = log::theirs(tx, &relationship)?.head {
-            self.sessions.heard(id, head.at, tx.now.running);
+        if let Some(head) = log::load_peer(tx, &relationship)?.head {
+            self.sessions.record_peer_time(id, head.at, tx.now.running);
             let live_head = if session.is_some() {
                 sync.heads.last()
             } else {
                 None
             };
-            expiry::confirm(tx, &relationship, head.at, live_head.map(SignedHead::at))?;
+            expiry::settle_overdue(tx, &relationship, head.at, live_head.map(SignedHead::at))?;
         }
 
-        noted.save(tx, &relationship, &noted_before);
+        noted.save_if_changed(tx, &relationship, &noted_before);
         // One small entry can write far more than a quota, and must not use up those of the others.
         let used_before = noted_before.quota.used_bytes.min(QUOTA_BYTES);
         let used_now = noted.quota.used_bytes.min(QUOTA_BYTES);
         self.quotas_used_bytes += used_now.saturating_sub(used_before);
 
         if let Some(session) = session {
-            self.dialler.reached(id, tx.now.running);
-            let newest = self.sessions.of(id).unwrap_or(session);
+            self.dialler.record_sync(id, tx.now.running);
+            let newest = self.sessions.newest(id).unwrap_or(session);
             if let Some(state) = self.sessions.get_mut(newest) {
-                state.wanted |= needs_request;
+                state.needs_request |= needs_request;
             }
         }
         Ok(())
@@ -124,39 +129,41 @@ impl Live {
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         session: Option<SessionRef>,
-        claims: Vec<(u64, Claim)>,
+        claims: Vec<(u64, AckVerdict)>,
     ) -> StepResult<bool> {
         let mut has_more = false;
         for (through, claim) in claims {
-            if claim == Claim::True && receipt::acknowledge(tx, relationship, through)? {
-                self.arrived(tx, relationship, through)?;
-                crate::sharing::ask::welcome(tx, relationship)?;
+            if claim == AckVerdict::Valid
+                && acknowledgement::acknowledge(tx, relationship, through)?
+            {
+                self.on_acknowledged(tx, relationship, through)?;
+                crate::sharing::ask::send_invitation_ask(tx, relationship)?;
             }
             let Some(session) = session else { continue };
 
-            let next = log::own(tx, relationship)?.next;
-            has_more |= self.sessions.acknowledged(session, through, next);
+            let next = log::load_own(tx, relationship)?.next_sequence;
+            has_more |= self.sessions.record_acknowledgement(session, through, next);
             // The next entries go over the newest session, whichever one brought this message.
-            if let Some(newest) = self.sessions.of(relationship.id)
+            if let Some(newest) = self.sessions.newest(relationship.id)
                 && newest != session
             {
-                has_more |= self.sessions.acknowledged(newest, through, next);
+                has_more |= self.sessions.record_acknowledgement(newest, through, next);
             }
         }
         Ok(has_more)
     }
 
     /// Verifies and applies a message's entries. Returns whether they call for an answer.
-    fn take_entries(
+    fn receive_entries(
         &mut self,
         tx: &mut Tx<'_>,
         id: RelationshipId,
         session: Option<SessionRef>,
-        sync: &Sync,
-        noted: &mut Noted,
+        sync: &SyncMessage,
+        noted: &mut StoredConcerns,
     ) -> StepResult<bool> {
         let mut needs_answer = false;
-        let has_quota = self.has_quota(tx, id)?;
+        let has_quota = self.is_held_to_quota(tx, id)?;
         if !has_quota {
             noted.quota = Quota::default();
         }
@@ -164,7 +171,7 @@ impl Live {
         let heavy_before = tx.heavy_bytes();
         for entry in &sync.entries {
             // Everybody waits for this step. The sender resends the rest, since it sees progress.
-            let (rows_written, bytes_before) = tx.written();
+            let (rows_written, bytes_before) = tx.write_totals();
             if tx.heavy_bytes() - heavy_before > MESSAGE_HEAVY_BYTES
                 || rows_written > MESSAGE_WRITES_MAX
             {
@@ -181,7 +188,7 @@ impl Live {
             if has_quota && (!fits || noted.quota.is_exceeded) {
                 noted.quota.is_exceeded = true;
                 if let Some(state) = session.and_then(|session| self.sessions.get_mut(session)) {
-                    state.left_entries = true;
+                    state.has_skipped_entries = true;
                 }
                 break;
             }
@@ -191,30 +198,30 @@ impl Live {
                 break;
             };
 
-            let their_log = log::theirs(tx, &relationship)?;
-            if relationship.is_doubted() && their_log.next > 1 {
+            let their_log = log::load_peer(tx, &relationship)?;
+            if relationship.is_doubted() && their_log.next_sequence > 1 {
                 // The entries are not acknowledged, so they are resent once the doubt is over.
                 break;
             }
             if their_log.size_bytes > budget::log_max_bytes(tx, &relationship)? {
-                tx.note(Note::Reached(Limit::PeerLog, Some(id)));
+                tx.note(Note::LimitReached(Limit::PeerLog, Some(id)));
                 break;
             }
 
             let received = log::receive(tx, &relationship, entry)?;
             // A fork triggers no new request, or the two sides would sync for ever.
-            needs_answer |= !matches!(received, Received::Fork);
+            needs_answer |= !matches!(received, EntryReceived::Fork);
             match received {
-                Received::New(verified) => {
+                EntryReceived::New(verified) => {
                     admission::admit(tx, &mut relationship, *verified)?;
-                    self.read_notes(tx)?;
+                    self.apply_notes(tx)?;
                     if let Some(session) = session {
                         self.sessions.probe_others(session);
                     }
                 }
-                Received::Known => {}
-                Received::TooEarly => break,
-                Received::Fork => {
+                EntryReceived::Known => {}
+                EntryReceived::TooEarly => break,
+                EntryReceived::Fork => {
                     self.freeze(tx, &mut relationship, Freeze::Forked)?;
                     break;
                 }
@@ -222,7 +229,7 @@ impl Live {
 
             if has_quota {
                 // The bytes that we write in response count too.
-                let (_, bytes_now) = tx.written();
+                let (_, bytes_now) = tx.write_totals();
                 noted.quota.used_bytes += bytes_now.saturating_sub(bytes_before) as u64;
             }
         }
@@ -231,28 +238,28 @@ impl Live {
 
     /// Processes one head. Only that of a session comes with `noted`: it was signed just now, so it
     /// shows the peer's clock, and that the peer has nothing newer to send.
-    fn take_head(
+    fn receive_head(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &mut Relationship,
         head: &SignedHead,
-        noted: Option<&mut Noted>,
+        noted: Option<&mut StoredConcerns>,
     ) -> StepResult<()> {
         let id = relationship.id;
         let is_live = noted.is_some();
         let received = log::receive_head(tx, relationship, head)?;
         if let Some(noted) = noted {
-            noted.clock = Concern::of_clock(head.at(), tx.wall());
-            self.plan_asking(tx, id, received)?;
+            noted.clock = Concern::from_clock_skew(head.at(), tx.wall());
+            self.schedule_head_requests(tx, id, received)?;
         }
 
         match received {
-            HeadReceived::Level | HeadReceived::Old | HeadReceived::FromTheFuture if is_live => {
-                self.heard.push(Heard::Word(id));
+            HeadReceived::Accepted | HeadReceived::Old | HeadReceived::FromTheFuture if is_live => {
+                self.wait_events.push(WaitEvent::InSync(id));
                 if relationship.met_older_copy
-                    && head.sequence() + 1 == log::theirs(tx, relationship)?.next
+                    && head.sequence() + 1 == log::load_peer(tx, relationship)?.next_sequence
                 {
-                    self.met_both_copies(tx, relationship)?;
+                    self.on_both_copies_seen(tx, relationship)?;
                 }
             }
             HeadReceived::Fork => self.freeze(tx, relationship, Freeze::Forked)?,
@@ -266,25 +273,25 @@ impl Live {
 
     /// The sequences that a message acknowledges, without the false ones. If it proves that we are
     /// an older copy, the relationship is frozen before any entry is answered.
-    fn judge_have(
+    fn verify_have(
         &mut self,
         tx: &mut Tx<'_>,
         id: RelationshipId,
-        sync: &Sync,
-        noted: &mut Noted,
-    ) -> StepResult<Vec<(u64, Claim)>> {
+        sync: &SyncMessage,
+        noted: &mut StoredConcerns,
+    ) -> StepResult<Vec<(u64, AckVerdict)>> {
         let mut claims = Vec::new();
         for have in &sync.have {
             let Some(mut relationship) = Relationship::find(tx, id)? else {
                 break;
             };
 
-            let claim = receipt::judge(tx, &relationship, have, &sync.proof)?;
-            if claim == Claim::False && relationship.state != PeerState::Pending {
+            let claim = acknowledgement::check_have(tx, &relationship, have, &sync.proof)?;
+            if claim == AckVerdict::Invalid && relationship.state != PeerState::Pending {
                 noted.false_claim_at = Some(tx.wall());
                 continue;
             }
-            if claim != Claim::True {
+            if claim != AckVerdict::Valid {
                 self.freeze(tx, &mut relationship, Freeze::WeAreOlder)?;
             }
             claims.push((have.sequence, claim));
@@ -293,36 +300,36 @@ impl Live {
     }
 
     /// Handles the peer's acknowledgement of our log up to `through`.
-    fn arrived(
+    fn on_acknowledged(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         through: u64,
     ) -> StepResult<()> {
         let at = tx.wall();
-        let grants = delivery::arrived(tx, relationship, through, at)?;
+        let grants = delivery::mark_acknowledged(tx, relationship, through, at)?;
         if !relationship.is_doubted() {
-            self.heard.push(Heard::Arrived {
+            self.wait_events.push(WaitEvent::Acknowledged {
                 relationship: relationship.id,
                 through,
             });
         }
 
-        threads::release(tx, relationship)?;
+        threads::send_unsent(tx, relationship)?;
         if relationship.state == PeerState::Paired {
             for id in grants {
                 if let Some(mut grant) = Grant::find(tx, relationship.id, id)?
                     && grant.ended.is_none()
                     && delivery::is_due(tx, &grant)?
                 {
-                    delivery::cut(tx, relationship, &mut grant)?;
+                    delivery::cut_next_entry(tx, relationship, &mut grant)?;
                 }
             }
         }
 
-        let waiting_key = Key::waiting(relationship.id);
-        if self.settings.kind == NodeKind::Vendor
-            && log::own(tx, relationship)?.next == through + 1
+        let waiting_key = Key::peer_to_dial(relationship.id);
+        if self.settings.kind == NodeKind::Company
+            && log::load_own(tx, relationship)?.next_sequence == through + 1
             && tx.has(&waiting_key)?
         {
             // The peer has all our entries, so it leaves the list of those to dial.
@@ -339,50 +346,50 @@ impl Live {
         reason: Freeze,
     ) -> StepResult<()> {
         if relationship.state == PeerState::Pending {
-            self.sessions.drop_peer(relationship.id);
+            self.sessions.remove_peer(relationship.id);
             return Ok(relationship.erase(tx)?);
         }
 
         if relationship.frozen.is_none() {
-            if reason == Freeze::Forked && claim::is_open(relationship) {
+            if reason == Freeze::Forked && claim::is_active(relationship) {
                 // The copy whose history we stored can't see the fork, and would believe that we
                 // accept its changes.
-                claim::say(tx, relationship, Doubt::Contested)?;
-                self.sessions.ask_all(relationship.id);
+                claim::send_doubt(tx, relationship, Doubt::Contested)?;
+                self.sessions.force_requests(relationship.id);
             }
             relationship.freeze(tx, reason);
-            watch_event::of_peer(tx, relationship, "forked");
+            watch_event::emit_for_peer(tx, relationship, "forked");
         }
         Ok(())
     }
 
     /// Notes if an answer came from an older copy of the peer's home: its head is below what we had
     /// when we asked.
-    pub(super) fn note_older_copy(
+    pub(super) fn detect_older_copy(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
         head_sequence: u64,
     ) -> StepResult<()> {
         let id = match self.sessions.get_mut(session) {
-            Some(state) if head_sequence < state.floor => state.relationship,
+            Some(state) if head_sequence < state.head_floor => state.relationship,
             _ => return Ok(()),
         };
 
         if let Some(mut relationship) = Relationship::find(tx, id)?
-            && claim::is_open(&relationship)
+            && claim::is_active(&relationship)
             && !relationship.met_older_copy
         {
             relationship.met_older_copy = true;
             relationship.save(tx);
-            self.sessions.ask_others(session);
+            self.sessions.force_requests_in_others(session);
         }
         Ok(())
     }
 
     /// Handles a message from the newer of two copies of the peer's home, after one from the older.
     /// The older copy learns of the other from our `have`, and the newer one is notified here.
-    fn met_both_copies(
+    fn on_both_copies_seen(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &mut Relationship,
@@ -390,12 +397,12 @@ impl Live {
         relationship.met_older_copy = false;
         relationship.save(tx);
 
-        let next_before = log::own(tx, relationship)?.next;
+        let next_before = log::load_own(tx, relationship)?.next_sequence;
         if relationship.doubts.paused_until.is_none() {
-            claim::rival_seen(tx, relationship)?;
+            claim::record_rival(tx, relationship)?;
         }
-        if log::own(tx, relationship)?.next > next_before {
-            self.sessions.ask_all(relationship.id);
+        if log::load_own(tx, relationship)?.next_sequence > next_before {
+            self.sessions.force_requests(relationship.id);
         }
         Ok(())
     }

@@ -1,6 +1,6 @@
 //! Runs background jobs, one step at a time.
 
-use super::Live;
+use super::EngineState;
 use crate::{
     dispatch::admission,
     model::{
@@ -10,7 +10,7 @@ use crate::{
     peer::{backlog::Backlog, case::Case, relationship::Relationship},
     sharing::{ask_everybody, cell::HeldCell, delivery, feed, field_keys, grant::Grant, systems},
     step::{
-        job::{Announce, Job, ResealStage, Round},
+        job::{Announce, Job, ResealRound, ResealStage},
         table::{Key, Sealing, Table},
         tx::{StepResult, Tx},
     },
@@ -60,42 +60,44 @@ impl Job {
     ///
     /// # Errors
     /// A fault of the store, or the refusal of an entry that the job appends.
-    pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> StepResult<()> {
+    pub fn run_step(self, tx: &mut Tx<'_>, key: &Key) -> StepResult<()> {
         match self {
-            Self::Reread { after } => match Backlog::next(tx, after)? {
+            Self::ApplyBacklogs { after } => match Backlog::next_peer(tx, after)? {
                 Some(id) => {
-                    tx.put(key, &Self::Reread { after: Some(id) });
-                    admission::reread(tx, id)?;
+                    tx.put(key, &Self::ApplyBacklogs { after: Some(id) });
+                    admission::retry_backlog(tx, id)?;
                 }
                 None => tx.delete(key),
             },
-            Self::Release { after, again } => match systems::release(tx, after)? {
-                None if again => {
-                    let second_pass = Self::Release {
-                        after: None,
-                        again: false,
-                    };
-                    tx.put(key, &second_pass);
+            Self::ReleaseConfirmations { after, again } => {
+                match systems::release_step(tx, after)? {
+                    None if again => {
+                        let second_pass = Self::ReleaseConfirmations {
+                            after: None,
+                            again: false,
+                        };
+                        tx.put(key, &second_pass);
+                    }
+                    None => tx.delete(key),
+                    after => tx.put(key, &Self::ReleaseConfirmations { after, again }),
                 }
-                None => tx.delete(key),
-                after => tx.put(key, &Self::Release { after, again }),
-            },
+            }
             Self::AskEverybody => {
-                if !ask_everybody::step(tx)? {
+                if !ask_everybody::run_step(tx)? {
                     tx.delete(key);
                 }
             }
-            Self::TellFollowers { after } => {
-                match crate::exchanges::offers::tell_followers(tx, after)? {
+            Self::NotifyFollowers { after } => {
+                match crate::exchanges::offers::sync_followers_step(tx, after)? {
                     None => tx.delete(key),
-                    after => tx.put(key, &Self::TellFollowers { after }),
+                    after => tx.put(key, &Self::NotifyFollowers { after }),
                 }
             }
             Self::Pack { .. } => tx.delete(key),
             // It needs the sessions, so the engine's state runs it.
-            Self::GiveAgain { .. } => {}
+            Self::ResumeGifts { .. } => {}
             Self::DropDue { grant } => {
-                if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
+                if !delivery::delete_due_marks(tx, grant, ROWS_PER_STEP)? {
                     tx.delete(key);
                 }
             }
@@ -119,9 +121,9 @@ impl Job {
                 let Some((selector, epoch)) = below.first().copied() else {
                     tx.delete(key);
                     if let Some(lender) = lender {
-                        feed::moved(tx, lender)?;
+                        feed::mark_changed(tx, lender)?;
                     }
-                    return Ok(Self::reseal(tx, grant.as_bytes()[0])?);
+                    return Ok(Self::schedule_reseal(tx, grant.as_bytes()[0])?);
                 };
 
                 let after = drop_older_cells(tx, grant, selector, epoch, after)?;
@@ -150,7 +152,7 @@ impl Job {
                     ResealStage::Finished => {
                         tx.delete(key);
                         if again {
-                            Self::reseal(tx, bucket)?;
+                            Self::schedule_reseal(tx, bucket)?;
                         }
                         return Ok(());
                     }
@@ -198,10 +200,10 @@ fn finish_purge(
     let relationship = Relationship::load(tx, lender)?;
     // The store's old bytes still hold the destroyed keys, in the grant's bucket and in the chain
     // values of the peer's log.
-    Job::reseal(tx, grant.as_bytes()[0])?;
-    Job::reseal(tx, relationship.id.as_bytes()[0])?;
+    Job::schedule_reseal(tx, grant.as_bytes()[0])?;
+    Job::schedule_reseal(tx, relationship.id.as_bytes()[0])?;
 
-    if announce == Announce::Tell {
+    if announce == Announce::Notify {
         // The list is split to fit, because a job whose entry is refused would be retried for ever.
         for chunk in selectors.chunks(SELECTORS_MAX) {
             let body = Purged::Selectors {
@@ -215,7 +217,7 @@ fn finish_purge(
     }
 
     // This purge may have been the last reason to stay connected.
-    tx.touch(relationship.id);
+    tx.note_has_news(relationship.id);
     Ok(())
 }
 
@@ -235,7 +237,7 @@ fn drop_older_cells(
         ROWS_PER_STEP,
     )?;
     for (row, stored) in &rows {
-        if HeldCell::read(stored)?.epoch < epoch {
+        if HeldCell::decode(stored)?.epoch < epoch {
             tx.delete(row);
         }
     }
@@ -247,32 +249,32 @@ fn drop_older_cells(
     Ok(rows.last().map(|(row, _)| row.as_bytes().to_vec()))
 }
 
-impl Live {
+impl EngineState {
     /// Runs one step of the next background job. The jobs take turns.
-    pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if self.next_bucket.is_none() {
-            self.next_bucket = Round::of(tx)?
-                .next_in(tx.wall())
+    pub(super) fn run_next_job(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        if self.next_reseal.is_none() {
+            self.next_reseal = ResealRound::load_or_default(tx)?
+                .time_until_next(tx.wall())
                 .map(|wait| tx.now.running + wait);
         }
 
-        match Job::next(tx, self.last_job.as_ref())? {
-            None => self.jobs = false,
+        match Job::load_next(tx, self.last_job.as_ref())? {
+            None => self.may_have_jobs = false,
             Some((key, Job::AskEverybody)) if self.is_disk_full => {
                 ask_everybody::stop(tx)?;
                 tx.delete(&key);
             }
             // Each follower catches up at the next connection.
-            Some((key, Job::TellFollowers { .. })) if self.is_disk_full => tx.delete(&key),
-            Some((key, Job::GiveAgain { after })) => {
-                match self.give_again_to_some(tx, after)? {
+            Some((key, Job::NotifyFollowers { .. })) if self.is_disk_full => tx.delete(&key),
+            Some((key, Job::ResumeGifts { after })) => {
+                match self.resume_gifts_page(tx, after)? {
                     None => tx.delete(&key),
-                    after => tx.put(&key, &Job::GiveAgain { after }),
+                    after => tx.put(&key, &Job::ResumeGifts { after }),
                 }
                 self.last_job = Some(key);
             }
             Some((key, job)) => {
-                job.step(tx, &key)?;
+                job.run_step(tx, &key)?;
                 self.last_job = Some(key);
             }
         }
@@ -280,8 +282,8 @@ impl Live {
     }
 
     /// Moves the round of resealing on. The next step of the jobs plans the bucket after this one.
-    pub(super) fn advance_round(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.next_bucket = None;
-        Ok(Round::advance(tx)?)
+    pub(super) fn advance_reseal_round(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        self.next_reseal = None;
+        Ok(ResealRound::advance(tx)?)
     }
 }

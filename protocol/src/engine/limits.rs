@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::Live;
+use super::EngineState;
 use crate::{
     model::{
         id::{Link, RelationshipId},
@@ -10,7 +10,7 @@ use crate::{
     },
     peer::relationship::Relationship,
     step::{
-        command::ReachedView,
+        command::ReachedLimitView,
         store::StoreResult,
         tx::{Note, Tx},
     },
@@ -19,28 +19,33 @@ use crate::{
 /// How long a limit is reported after it was last reached.
 const REPORTED_FOR: Duration = Duration::from_secs(86_400);
 
-impl Live {
+impl EngineState {
     /// Whether a session with this peer may go on over this link. If not, it notes that the limit
     /// was reached, and the two use kept messages, which carry revocations whatever has been spent.
-    pub(super) fn has_share(&self, tx: &mut Tx<'_>, link: Link, peer: RelationshipId) -> bool {
+    pub(super) fn check_market_share(
+        &self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        peer: RelationshipId,
+    ) -> bool {
         let has_share =
             !link.is_through_market() || self.frame_shares.free_at(peer) <= tx.now.running;
         if !has_share {
-            tx.note(Note::Reached(Limit::MarketShare, Some(peer)));
+            tx.note(Note::LimitReached(Limit::MarketShare, Some(peer)));
         }
         has_share
     }
 
     /// The limits that were reached within the last day.
-    pub(super) fn limits_reached(&self, tx: &Tx<'_>) -> StoreResult<Vec<ReachedView>> {
+    pub(super) fn limits_reached(&self, tx: &Tx<'_>) -> StoreResult<Vec<ReachedLimitView>> {
         let mut views = Vec::new();
-        for (&limit, &(at, peer)) in &self.reached {
+        for (&limit, &(at, peer)) in &self.reached_limits {
             if tx.wall().since(at) >= REPORTED_FOR {
                 continue;
             }
 
             let peer = Relationship::find_optional(tx, peer)?;
-            views.push(ReachedView {
+            views.push(ReachedLimitView {
                 limit,
                 peer: peer.map(|peer| peer.petname),
                 at,

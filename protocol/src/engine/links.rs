@@ -6,7 +6,7 @@
 
 use std::time::Duration;
 
-use super::{Live, boxes};
+use super::{EngineState, mailboxes};
 use crate::{
     dispatch::cases::wants_contact,
     link::dialler::DialProblem,
@@ -32,15 +32,15 @@ use crate::{
 
 /// How long a new peer must refuse every hello before we conclude that it forgot us. A locked node,
 /// a full node and an attacker on the path refuse hellos too.
-const DISOWNED_AFTER: Duration = Duration::from_secs(7 * 86_400);
+const FORGOTTEN_AFTER: Duration = Duration::from_secs(7 * 86_400);
 /// The fewest refusals in that time, so that a peer that was mostly offline does not count. A full
 /// week brings about 2,000.
-const DISOWNED_CALLS: u32 = 500;
+const FORGOTTEN_REFUSALS_MIN: u32 = 500;
 
-impl Live {
+impl EngineState {
     /// Registers a new link. If we dialled it, `outbound_id` names the dial, and its handshake or
     /// pairing begins.
-    pub(super) fn link_up(
+    pub(super) fn on_link_up(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
@@ -51,26 +51,26 @@ impl Live {
             return Ok(());
         };
         if is_new {
-            self.dialled.entry(link).or_default();
+            self.outbound_links.entry(link).or_default();
         }
 
-        if let Some(id) = self.dialler.dialled(outbound_id) {
-            if !self.has_share(tx, link, id) {
-                return self.not_welcome(tx, id, link);
+        if let Some(id) = self.dialler.finish_dial(outbound_id) {
+            if !self.check_market_share(tx, link, id) {
+                return self.on_hello_failed(tx, id, link);
             }
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.send_recall(tx, &relationship, link)?;
-                self.hello(tx, &relationship, link)?;
+                self.send_hello(tx, &relationship, link)?;
             }
         } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
-            let next_request = self.pairings.dialled(tx, id, link)?;
-            self.pairing_work(tx, id, next_request);
+            let next_request = self.pairings.on_connected(tx, id, link)?;
+            self.send_pair_request(tx, id, next_request);
         }
         Ok(())
     }
 
     /// Starts a handshake with a peer over a link, with the keys whose turn it is.
-    pub(super) fn hello(
+    pub(super) fn send_hello(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
@@ -79,26 +79,28 @@ impl Live {
         // A peer that refuses us may have been restored and know only the pairing's keys. Every
         // second hello uses those.
         let use_restore_keys = self.dialler.failed_hellos(relationship.id) % 2 == 1;
-        let keys = restore::keys_to_ask(tx, relationship, use_restore_keys)?;
-        self.greet(tx, relationship, &keys, link);
+        let keys = restore::keys_for_hello(tx, relationship, use_restore_keys)?;
+        self.send_hello_with_keys(tx, relationship, &keys, link);
         Ok(())
     }
 
     /// Starts a handshake with these keys. Returns the id of the request, if one could be made.
-    pub(super) fn greet(
+    pub(super) fn send_hello_with_keys(
         &mut self,
         tx: &mut Tx<'_>,
         peer: &Relationship,
         keys: &KeySet,
         link: Link,
     ) -> Option<OutboundId> {
-        let outbound_id = self.outbound_id();
-        if let Some(greeted) = self.dialled.get_mut(&link) {
+        let outbound_id = self.new_outbound_id();
+        if let Some(greeted) = self.outbound_links.get_mut(&link) {
             greeted.insert(peer.id);
         }
 
-        let bytes = self.sessions.hello(tx, peer, keys, link, outbound_id)?;
-        tx.effect(Effect::Send {
+        let bytes = self
+            .sessions
+            .start_handshake(tx, peer, keys, link, outbound_id)?;
+        tx.push_effect(Effect::Send {
             outbound_id,
             link,
             channel: Channel::Session,
@@ -111,43 +113,45 @@ impl Live {
     /// could otherwise relay another company's hello, and learn from the answer that we are that
     /// company's customer too. A company answers any hello that comes directly, since its identity
     /// is public.
-    pub(super) fn may_greet(
+    pub(super) fn accepts_hello(
         &self,
         tx: &Tx<'_>,
         link: Link,
         id: RelationshipId,
     ) -> StoreResult<bool> {
-        if let Some(is_admitted) = self.box_admits(tx, link, id)? {
+        if let Some(is_admitted) = self.mailbox_admits(tx, link, id)? {
             return Ok(is_admitted);
         }
 
         let is_direct_to_company =
-            self.settings.kind == NodeKind::Vendor && !link.is_through_market();
+            self.settings.kind == NodeKind::Company && !link.is_through_market();
         let is_dialled_for_others = self
-            .dialled
+            .outbound_links
             .get(&link)
             .is_some_and(|greeted| !greeted.contains(&id));
-        Ok(is_direct_to_company || !is_dialled_for_others || self.pairings.began_over(link, id))
+        Ok(is_direct_to_company
+            || !is_dialled_for_others
+            || self.pairings.was_paired_over(link, id))
     }
 
     /// Forgets a closed link, and ends all that was using it.
-    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
+    pub(super) fn on_link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
         self.links.remove(&link);
-        self.protected.remove(&link);
-        self.dialled.remove(&link);
-        self.boxed.remove(&link);
-        self.pairings.link_down(link);
-        self.recalling.link_down(link);
+        self.protected_links.remove(&link);
+        self.outbound_links.remove(&link);
+        self.mailbox_links.remove(&link);
+        self.pairings.on_link_down(link);
+        self.recall_sender.on_link_down(link);
 
-        for id in self.sessions.link_down(link) {
-            self.dialler.lost(id, tx.now.running, tx.rng);
-            self.unreached(tx, id)?;
+        for id in self.sessions.remove_link(link) {
+            self.dialler.record_disconnect(id, tx.now.running, tx.rng);
+            self.on_peer_unreached(tx, id)?;
         }
-        self.searches_cut(tx, link)
+        self.fail_searches_on_link(tx, link)
     }
 
     /// Handles a hello that was refused or not answered.
-    pub(super) fn not_welcome(
+    pub(super) fn on_hello_failed(
         &mut self,
         tx: &mut Tx<'_>,
         id: RelationshipId,
@@ -155,22 +159,22 @@ impl Live {
     ) -> StepResult<()> {
         if self.is_through_market(id) {
             // The session goes on, perhaps over this very link.
-            self.let_go(tx, link, None);
+            self.close_link_if_unused(tx, link, None);
             return Ok(());
         }
 
         if link.is_through_market() {
-            self.dialler.unanswered(id, tx.now, tx.rng);
+            self.dialler.record_unanswered_hello(id, tx.now, tx.rng);
         } else {
-            self.refused(tx, id)?;
+            self.record_refused_hello(tx, id)?;
         }
 
-        self.unreached(tx, id)?;
-        self.let_go(tx, link, Some(id));
+        self.on_peer_unreached(tx, id)?;
+        self.close_link_if_unused(tx, link, Some(id));
         if let Some(relationship) = self.find_if_peer_forgot_us(tx, id)? {
             relationship.erase(tx)?;
         }
-        self.release_reads_of(tx, id)
+        self.release_delayed_reads(tx, id)
     }
 
     /// Returns a new relationship whose peer has refused us for so long that its user must have
@@ -180,8 +184,8 @@ impl Live {
         tx: &Tx<'_>,
         id: RelationshipId,
     ) -> StoreResult<Option<Relationship>> {
-        if self.dialler.refused_for(id, tx.now.running) < DISOWNED_AFTER
-            || self.dialler.refusals(id) < DISOWNED_CALLS
+        if self.dialler.refused_for(id, tx.now.running) < FORGOTTEN_AFTER
+            || self.dialler.refusals(id) < FORGOTTEN_REFUSALS_MIN
         {
             return Ok(None);
         }
@@ -191,27 +195,32 @@ impl Live {
 
         // At a private address, whoever refuses us may be a stranger, while the peer waits behind a
         // silent market.
-        if !peer.boxes.theirs.is_empty() && !any_is_open_to_all(&peer.their_profile.addresses) {
+        if !peer.boxes.peer_boxes.is_empty() && !any_is_open_to_all(&peer.their_profile.addresses) {
             return Ok(None);
         }
         // Of a company's shards, all but one refuse us.
-        if domain::shards(tx, id)?.are_listed() {
+        if domain::load_shards(tx, id)?.are_listed() {
             return Ok(None);
         }
 
-        let may_be_unconfirmed = peer.is_unheard(tx.wall()) || peer.may_stand_alone(tx)?;
+        let may_be_unconfirmed =
+            peer.is_confirmation_overdue(tx.wall()) || peer.may_be_one_sided(tx)?;
         Ok(may_be_unconfirmed.then_some(peer))
     }
 
     /// Records a refused hello. Where a company has shards, that says nothing about the one that
     /// knows us.
-    pub(super) fn refused(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        let problem = if domain::shards(tx, id)?.are_listed() {
+    pub(super) fn record_refused_hello(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+    ) -> StoreResult<()> {
+        let problem = if domain::load_shards(tx, id)?.are_listed() {
             DialProblem::Unreachable
         } else {
             DialProblem::Refused
         };
-        self.dialler.refused(id, problem, tx.now, tx.rng);
+        self.dialler.record_refusal(id, problem, tx.now, tx.rng);
         Ok(())
     }
 
@@ -224,24 +233,24 @@ impl Live {
         let link = state.link;
         let id = state.relationship;
 
-        let newer = self.sessions.of(id).filter(|newest| *newest != session);
+        let newer = self.sessions.newest(id).filter(|newest| *newest != session);
         self.sessions.remove(session);
         // A peer that lost a connection can be back over the same link, before our network knows of
         // the loss.
-        self.let_go(tx, link, if newer.is_some() { None } else { Some(id) });
+        self.close_link_if_unused(tx, link, if newer.is_some() { None } else { Some(id) });
         if let Some(newer) = newer.and_then(|newer| self.sessions.get_mut(newer)) {
             // A request shows whether the connection is dead.
-            newer.wanted = true;
+            newer.needs_request = true;
         }
     }
 
     /// Notifies the other side that the pairing is over. The link stays open until that request
     /// ends.
     pub(super) fn decline_pairing(&mut self, tx: &mut Tx<'_>, link: Link, request: &PairRequest) {
-        let outbound_id = self.outbound_id();
+        let outbound_id = self.new_outbound_id();
         self.declines.insert(outbound_id, link);
         let message = Message::Bytes(request.encode());
-        tx.effect(Effect::Send {
+        tx.push_effect(Effect::Send {
             outbound_id,
             link,
             channel: Channel::Pair,
@@ -250,104 +259,113 @@ impl Live {
     }
 
     /// Ends the outbound request if it declined a pairing, and returns whether it did.
-    pub(super) fn take_decline(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> bool {
+    pub(super) fn finish_decline(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> bool {
         let Some(link) = self.declines.remove(&outbound_id) else {
             return false;
         };
-        self.let_go(tx, link, None);
+        self.close_link_if_unused(tx, link, None);
         true
     }
 
     /// Closes the links of ended sessions and pairings, and marks their peers offline.
-    pub(super) fn follow_ended(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for link in self.pairings.take_compared() {
-            self.let_go(tx, link, None);
+    pub(super) fn clean_up_ended_sessions(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        for link in self.pairings.take_finished_links() {
+            self.close_link_if_unused(tx, link, None);
         }
         for ended in self.sessions.take_ended() {
-            self.let_go(tx, ended.link, None);
-            if let Some(id) = ended.gone {
-                self.offline(tx, id)?;
+            self.close_link_if_unused(tx, ended.link, None);
+            if let Some(id) = ended.disconnected_peer {
+                self.on_peer_offline(tx, id)?;
             }
         }
         Ok(())
     }
 
     /// Handles the end of a peer's last session, and plans how to reach it from now on.
-    fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
-        self.waits.gone(tx, id);
-        self.dialler.lost(id, tx.now.running, tx.rng);
+    fn on_peer_offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+        self.replies.stop_waiting_for(tx, id);
+        self.dialler.record_disconnect(id, tx.now.running, tx.rng);
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
 
-        boxes::tend(tx, &mut relationship)?;
-        if relationship.boxes.is_shared() {
-            self.keeper.lost(id, tx.now.running);
+        mailboxes::update_mailboxes(tx, &mut relationship)?;
+        if relationship.boxes.has_shared_market() {
+            self.post_scheduler.record_disconnect(id, tx.now.running);
         }
 
-        let lacks_entries = log::own(tx, &relationship)?.is_ahead();
-        self.dialler.follow_dismissal(id, !lacks_entries);
+        let lacks_entries = log::load_own(tx, &relationship)?.has_unacknowledged();
+        self.dialler.schedule_visit_if_dismissed(id, !lacks_entries);
         if lacks_entries && relationship.can_be_dialled() {
             // The peer still lacks entries, and may not know our present address.
-            self.dialler.want(id, tx.now.running);
-            self.wait_for(tx, &relationship)?;
+            self.dialler.add(id, tx.now.running);
+            self.add_to_waiting_list(tx, &relationship)?;
         }
         if !wants_contact(tx, &relationship)? {
-            self.dialler.forget(id);
+            self.dialler.remove(id);
         }
 
-        log::heard(tx, &relationship)?;
-        watch_event::of_peer(tx, &relationship, "peer_offline");
+        log::mark_peer_seen(tx, &relationship)?;
+        watch_event::emit_for_peer(tx, &relationship, "peer_offline");
         Ok(())
     }
 
     /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no
     /// longer sees when and where we are online.
-    pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> StepResult<()> {
+    pub(super) fn disconnect_if_settled(
+        &mut self,
+        tx: &Tx<'_>,
+        session: SessionRef,
+    ) -> StepResult<()> {
         let Some(state) = self.sessions.get_mut(session) else {
             return Ok(());
         };
         let id = state.relationship;
-        let is_quiet = !state.wanted && !state.resuming;
-        if is_quiet && self.sessions.of(id) == Some(session) && is_over(tx, id)? {
-            self.sessions.drop_peer(id);
+        let is_quiet = !state.needs_request && !state.is_resuming;
+        if is_quiet && self.sessions.newest(id) == Some(session) && is_settled(tx, id)? {
+            self.sessions.remove_peer(id);
         }
         Ok(())
     }
 
     /// Remembers the links that a step has asked the network to keep open.
-    pub(super) fn note_protected(&mut self, effects: &[Effect]) {
+    pub(super) fn track_protected_links(&mut self, effects: &[Effect]) {
         for effect in effects {
             if let Effect::Protect { link } = effect
                 && self.links.contains(link)
             {
-                self.protected.insert(*link);
+                self.protected_links.insert(*link);
             }
         }
     }
 
     /// Closes a link unless something other than the relationship `except` uses it.
-    pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: Link, except: Option<RelationshipId>) {
-        let is_used = self.sessions.is_used(link, except)
+    pub(super) fn close_link_if_unused(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        except: Option<RelationshipId>,
+    ) {
+        let is_used = self.sessions.uses_link(link, except)
             || self.pairings.uses_link(link)
-            || self.recalling.uses_link(link)
+            || self.recall_sender.uses_link(link)
             || self.declines.values().any(|other| *other == link);
         if !is_used {
-            self.close(tx, link);
+            self.close_link(tx, link);
         }
     }
 
     /// Closes a link even if it is in use. Its peers reconnect by themselves.
-    pub(super) fn close(&mut self, tx: &mut Tx<'_>, link: Link) {
-        self.protected.remove(&link);
+    pub(super) fn close_link(&mut self, tx: &mut Tx<'_>, link: Link) {
+        self.protected_links.remove(&link);
         if self.links.remove(&link) {
-            tx.effect(Effect::Close { link });
+            tx.push_effect(Effect::Close { link });
         }
     }
 }
 
 /// Whether a relationship has ended and nothing remains to be exchanged.
-pub(super) fn is_over(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
+pub(super) fn is_settled(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
     match Relationship::find(tx, id)? {
         Some(relationship) => Ok(!wants_contact(tx, &relationship)?),
         None => Ok(false),

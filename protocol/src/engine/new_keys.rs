@@ -104,7 +104,8 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
     ours.greeted_by(&mut peer);
     let start = peer.tells(&mut ours, Vec::new()).unwrap();
     peer.hears(start);
-    let reply = peer.step(|tx, relationship| log::own(tx, &relationship).unwrap().next - 1);
+    let reply =
+        peer.step(|tx, relationship| log::load_own(tx, &relationship).unwrap().next_sequence - 1);
     let said = peer.entries(reply..=reply);
     // We have the new keys, and the link breaks before the peer gets them.
     let finish = peer.tells(&mut ours, said).unwrap();
@@ -128,7 +129,7 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
     let effects = ours
         .takes(Event::Command {
             ticket: Ticket(1),
-            command: ask.erase(),
+            command: ask.into_any(),
         })
         .effects;
     let hinted = effects.iter().find_map(|effect| match effect {

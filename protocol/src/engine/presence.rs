@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use super::Live;
+use super::EngineState;
 use crate::{
     model::{
-        address::{is_loopback, reachable},
+        address::{dialable_addresses, is_loopback},
         id::RelationshipId,
     },
     peer::relationship::Relationship,
@@ -23,60 +23,60 @@ const PEERS_AT_ONCE: usize = 250;
 /// disappear one at a time.
 const ADDRESSES_SETTLE: Duration = Duration::from_secs(1);
 
-impl Live {
+impl EngineState {
     /// Records the addresses that the network listens on. Peers learn of a change once it has
     /// settled.
-    pub(super) fn listening(&mut self, tx: &mut Tx<'_>, addresses: Vec<String>) {
-        if self.listening != addresses {
-            self.settles_at = Some(tx.now.running + ADDRESSES_SETTLE);
+    pub(super) fn on_listening(&mut self, tx: &mut Tx<'_>, addresses: Vec<String>) {
+        if self.listen_addresses != addresses {
+            self.addresses_settle_at = Some(tx.now.running + ADDRESSES_SETTLE);
         }
 
         let has_new_address = addresses
             .iter()
-            .any(|address| !self.listening.contains(address));
-        self.listening = addresses;
-        self.subscribe(tx);
+            .any(|address| !self.listen_addresses.contains(address));
+        self.listen_addresses = addresses;
+        self.subscribe_to_hints(tx);
         if has_new_address {
-            self.dialler.hurry_all(tx.now.running, tx.rng);
+            self.dialler.reset_all_backoffs(tx.now.running, tx.rng);
         }
     }
 
     /// Sends our profile to the connected peers, and starts to dial those that know an outdated
     /// address.
-    pub(super) fn tell_where_we_are(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for id in self.sessions.relationships() {
+    pub(super) fn announce_profile(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        for id in self.sessions.connected_peers() {
             if let Some(relationship) = Relationship::find(tx, id)? {
-                self.tell_profile(tx, relationship)?;
+                self.send_profile_if_changed(tx, relationship)?;
             }
         }
-        self.dial_who_cannot_find_us(tx, None)
+        self.dial_peers_with_stale_address(tx, None)
     }
 
     /// Queues a dial to each offline peer that knows an outdated address of ours, one page per
     /// tick. A person dials all peers anyway.
-    pub(super) fn dial_who_cannot_find_us(
+    pub(super) fn dial_peers_with_stale_address(
         &mut self,
         tx: &mut Tx<'_>,
         after: Option<RelationshipId>,
     ) -> StepResult<()> {
-        self.looked_through = None;
-        if self.settings.kind == NodeKind::Person || self.reachable().is_empty() {
+        self.announce_cursor = None;
+        if self.settings.kind == NodeKind::Person || self.reachable_addresses().is_empty() {
             return Ok(());
         }
 
-        let page = Relationship::page(tx, after, PEERS_AT_ONCE)?;
+        let page = Relationship::load_page(tx, after, PEERS_AT_ONCE)?;
         if page.len() == PEERS_AT_ONCE {
-            self.looked_through = page.last().map(|last| last.id);
+            self.announce_cursor = page.last().map(|last| last.id);
         }
 
         for relationship in page {
-            let is_connected = self.sessions.is_live(relationship.id);
+            let is_connected = self.sessions.is_connected(relationship.id);
             if self.knows_stale_address(&relationship)
                 && !is_connected
                 && relationship.state == PeerState::Paired
             {
-                self.wait_for(tx, &relationship)?;
-                self.dialler.look_for_more(tx.now.running);
+                self.add_to_waiting_list(tx, &relationship)?;
+                self.dialler.schedule_turn(tx.now.running);
             }
         }
         Ok(())
@@ -84,21 +84,24 @@ impl Live {
 
     /// Whether the profile that a peer last got has no address, or one that we have left.
     fn knows_stale_address(&self, peer: &Relationship) -> bool {
-        let Some(sent) = &peer.told_profile else {
+        let Some(sent) = &peer.announced_profile else {
             return false;
         };
         let has_stale_address = sent
             .addresses
             .iter()
-            .any(|address| !self.listening.contains(address));
-        !self.is_cut_off_from(sent) && (sent.addresses.is_empty() || has_stale_address)
+            .any(|address| !self.listen_addresses.contains(address));
+        !self.has_lost_network_since(sent) && (sent.addresses.is_empty() || has_stale_address)
     }
 
     /// Whether we now listen on loopback only, after announcing other addresses. The network is
     /// then down, and announcing that would lose the peer.
-    pub(super) fn is_cut_off_from(&self, announced: &Profile) -> bool {
-        !self.listening.is_empty()
-            && self.reachable().iter().all(|address| is_loopback(address))
+    pub(super) fn has_lost_network_since(&self, announced: &Profile) -> bool {
+        !self.listen_addresses.is_empty()
+            && self
+                .reachable_addresses()
+                .iter()
+                .all(|address| is_loopback(address))
             && announced
                 .addresses
                 .iter()
@@ -106,14 +109,14 @@ impl Live {
     }
 
     /// The addresses at which others can dial us.
-    pub(super) fn reachable(&self) -> Vec<String> {
-        reachable(&self.listening)
+    pub(super) fn reachable_addresses(&self) -> Vec<String> {
+        dialable_addresses(&self.listen_addresses)
     }
 
     /// Our profile for this peer. Each peer gets a random `mailbox`, which is the topic for its
     /// hints, since a shared one would let peers link us.
-    pub(super) fn profile(&self, relationship: &Relationship) -> Profile {
-        let mut profile = self.profile_with(relationship.mailbox);
+    pub(super) fn profile_for(&self, relationship: &Relationship) -> Profile {
+        let mut profile = self.profile_with_mailbox(relationship.mailbox);
         // A remote peer cannot use a loopback address, and companies could link us by its port.
         let is_remote = relationship
             .their_profile
@@ -128,16 +131,16 @@ impl Live {
 
     /// Our profile during pairing. Its mailbox is a placeholder: the real one follows after
     /// confirmation, before any hint.
-    pub(super) fn first_profile(&self, tx: &mut Tx<'_>) -> Profile {
+    pub(super) fn pairing_profile(&self, tx: &mut Tx<'_>) -> Profile {
         let [mailbox] = tx.random_bytes();
-        self.profile_with(mailbox % MAILBOXES)
+        self.profile_with_mailbox(mailbox % MAILBOXES)
     }
 
-    fn profile_with(&self, mailbox: u8) -> Profile {
+    fn profile_with_mailbox(&self, mailbox: u8) -> Profile {
         Profile {
             name: self.settings.name.clone(),
             kind: self.settings.kind,
-            addresses: self.reachable(),
+            addresses: self.reachable_addresses(),
             mailbox,
         }
     }

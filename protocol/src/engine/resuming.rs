@@ -2,17 +2,17 @@
 //! syncs.
 
 use super::{
-    Live,
+    EngineState,
     intake::Source,
-    sync::{Heard, Presence},
+    sync::{Presence, WaitEvent},
 };
 use crate::{
     exchanges::rekey,
     model::id::RelationshipId,
     operations::restore::{
-        self, Taken,
-        beginning::Beginning,
+        self, OfferedLog,
         claim::{self, Admitted},
+        first_entry::FirstEntry,
     },
     peer::{incarnation, log, relationship::Relationship},
     step::{
@@ -21,14 +21,14 @@ use crate::{
     },
     wire::{
         doubt::{Doubt, Objection},
-        session::{Offer, RESTORE_GENERATION, Resumption, Sync},
+        session::{LogOffer, RESTORE_GENERATION, Resumption, SyncMessage},
     },
 };
 
 /// Which side sent the request. A request always gets an answer, and an answer may need no
 /// follow-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Asking {
+pub(super) enum Requester {
     Us,
     Them,
 }
@@ -39,18 +39,18 @@ struct RestoreSession {
     session: SessionRef,
     /// Whether it still waits for the offer of a new log.
     resuming: bool,
-    requester: Asking,
+    requester: Requester,
 }
 
-impl Live {
+impl EngineState {
     /// Handles a session message. Under the restore keys nothing counts until one side has offered
     /// its new log.
-    pub(super) fn said(
+    pub(super) fn on_session_message(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
         message: Resumption,
-        requester: Asking,
+        requester: Requester,
     ) -> StepResult<()> {
         let Resumption {
             offer,
@@ -64,16 +64,16 @@ impl Live {
 
         let id = state.relationship;
         let generation = state.generation;
-        let resuming = state.resuming;
+        let resuming = state.is_resuming;
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
 
         if let Some(ours) = state.objection {
             if ours == Objection::Replaced {
-                claim::contest(tx, &mut relationship)?;
+                claim::freeze_as_contested(tx, &mut relationship)?;
             }
-            if requester == Asking::Us {
+            if requester == Requester::Us {
                 self.drop_session(tx, session);
             }
             return Ok(());
@@ -83,7 +83,7 @@ impl Live {
             // The restore keys are in every backup, so they must not be enough to freeze the
             // relationship.
             if resuming != (theirs == Objection::Replaced) {
-                claim::objected(tx, &mut relationship, theirs)?;
+                claim::on_objection(tx, &mut relationship, theirs)?;
             }
             self.drop_session(tx, session);
             return Ok(());
@@ -92,14 +92,14 @@ impl Live {
         if let Some(dismissal) = dismissal {
             // Nor must they be enough to keep us away.
             if !resuming {
-                self.dismissed(tx, id, dismissal)?;
+                self.on_dismissed(tx, id, dismissal)?;
             }
             return Ok(());
         }
 
         if generation != RESTORE_GENERATION {
-            rekey::proved(tx, &mut relationship, generation)?;
-            return self.sync(tx, Source::Session(session), sync);
+            rekey::drop_older_generations(tx, &mut relationship, generation)?;
+            return self.receive_sync(tx, Source::Session(session), sync);
         }
 
         let context = RestoreSession {
@@ -120,20 +120,20 @@ impl Live {
         tx: &mut Tx<'_>,
         context: RestoreSession,
         relationship: &Relationship,
-        sync: Sync,
+        sync: SyncMessage,
     ) -> StepResult<()> {
         if !context.resuming {
-            self.sync(tx, Source::Session(context.session), sync)?;
-            return self.beginning_arrived(tx, relationship.id);
+            self.receive_sync(tx, Source::Session(context.session), sync)?;
+            return self.forget_offer_if_acknowledged(tx, relationship.id);
         }
-        if !sync.is_nothing() {
+        if !sync.is_empty() {
             return Err(Misbehaviour::Malformed.into());
         }
 
-        let are_we_restored = incarnation::waits(tx, relationship)?;
-        if context.requester == Asking::Us && !are_we_restored {
+        let are_we_restored = incarnation::awaits_peer(tx, relationship)?;
+        if context.requester == Requester::Us && !are_we_restored {
             // Neither side was restored, so our hello was refused for another reason.
-            self.refused(tx, relationship.id)?;
+            self.record_refused_hello(tx, relationship.id)?;
             self.drop_session(tx, context.session);
         }
         Ok(())
@@ -146,22 +146,22 @@ impl Live {
         tx: &mut Tx<'_>,
         context: RestoreSession,
         mut relationship: Relationship,
-        offer: &Offer,
-        sync: Sync,
+        offer: &LogOffer,
+        sync: SyncMessage,
     ) -> StepResult<()> {
         if !context.resuming {
             return self.accept_log_offer(tx, context, relationship, offer, sync, None);
         }
 
         let id = relationship.id;
-        let is_new_log = log::theirs(tx, &relationship)?.log != offer.log;
-        if !is_new_log && !restore::may_be_repeated(tx, &relationship, offer)? {
+        let is_new_log = log::load_peer(tx, &relationship)?.log != offer.log;
+        if !is_new_log && !restore::is_genuine_repeat(tx, &relationship, offer)? {
             return Err(Misbehaviour::NotAllowed.into());
         }
-        if is_new_log && self.has_quota(tx, id)? {
+        if is_new_log && self.is_held_to_quota(tx, id)? {
             // The disk has no space for the new log's first entry, so the offer is ignored for now.
             if let Some(state) = self.sessions.get_mut(context.session) {
-                state.left_entries = true;
+                state.has_skipped_entries = true;
             }
             return Ok(());
         }
@@ -169,18 +169,18 @@ impl Live {
         let mut first_entry = None;
         if is_new_log {
             let entry = sync.entries.first().ok_or(Misbehaviour::Malformed)?;
-            first_entry = Some(Beginning::open(tx, &relationship, offer, entry)?);
+            first_entry = Some(FirstEntry::open(tx, &relationship, offer, entry)?);
         }
 
         let mut admitted = None;
-        if incarnation::waits(tx, &relationship)? {
-            admitted = claim::judge_while_waiting(tx, &relationship, first_entry.as_ref())?;
+        if incarnation::awaits_peer(tx, &relationship)? {
+            admitted = claim::judge_offer_while_restored(tx, &relationship, first_entry.as_ref())?;
         } else if let Some(first_entry) = &first_entry {
             let is_connected = self.sessions.is_established(id);
-            match claim::judge(tx, &mut relationship, offer, first_entry, is_connected)? {
+            match claim::judge_offer(tx, &mut relationship, offer, first_entry, is_connected)? {
                 Ok(admission) => admitted = Some(admission),
                 Err(objection) => {
-                    self.pass_over(tx, context.session, id, objection, context.requester);
+                    self.reject_log_offer(tx, context.session, id, objection, context.requester);
                     return Ok(());
                 }
             }
@@ -195,8 +195,8 @@ impl Live {
         tx: &mut Tx<'_>,
         context: RestoreSession,
         mut relationship: Relationship,
-        offer: &Offer,
-        sync: Sync,
+        offer: &LogOffer,
+        sync: SyncMessage,
         admitted: Option<Admitted>,
     ) -> StepResult<()> {
         let RestoreSession {
@@ -204,65 +204,66 @@ impl Live {
         } = context;
         let id = relationship.id;
         let is_admitted = admitted.is_some();
-        let own_log_before = log::own(tx, &relationship)?.log;
+        let own_log_before = log::load_own(tx, &relationship)?.log;
 
-        let is_new_log = restore::offered(tx, &mut relationship, offer)? == Taken::New;
+        let is_new_log =
+            restore::switch_to_offered_log(tx, &mut relationship, offer)? == OfferedLog::New;
         if is_new_log && !resuming {
             // A session can begin only one new log.
             return Err(Misbehaviour::NotAllowed.into());
         }
         if let Some(admitted) = admitted {
-            admitted.taken(tx, &mut relationship)?;
+            admitted.apply(tx, &mut relationship)?;
             self.probes.next_at = Some(tx.now.running);
         }
 
-        let own_log_began = log::own(tx, &relationship)?.log != own_log_before;
+        let own_log_began = log::load_own(tx, &relationship)?.log != own_log_before;
         if own_log_began {
-            self.heard.push(Heard::Ended(id));
+            self.wait_events.push(WaitEvent::LogEnded(id));
         }
 
-        self.sync(tx, Source::Session(session), sync)?;
+        self.receive_sync(tx, Source::Session(session), sync)?;
         let Some(relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
-        if is_new_log && !restore::has_begun(tx, &relationship)? {
+        if is_new_log && !restore::have_both_logs_begun(tx, &relationship)? {
             // Nothing else can be exchanged until both logs have their first entries.
             return Err(Misbehaviour::Malformed.into());
         }
 
         if is_admitted
-            && relationship.may_be_told()
+            && relationship.may_notify()
             && let Some(until) = relationship.doubts.paused_until
         {
-            claim::say(tx, &relationship, Doubt::Paused { until })?;
-            tx.note(Note::Recall(id));
+            claim::send_doubt(tx, &relationship, Doubt::Paused { until })?;
+            tx.note(Note::RecallChanged(id));
         }
 
-        self.beginning_arrived(tx, id)?;
+        self.forget_offer_if_acknowledged(tx, id)?;
         if resuming {
             // This comes after all checks, so that a refused message ends none of the peer's
             // sessions.
-            self.sessions.resumed(session, own_log_began);
-            self.hints.learn(&relationship, tx);
-            self.peer_connected(tx, session, relationship, Presence::WasOffline)?;
+            self.sessions.finish_resuming(session, own_log_began);
+            self.hints.add_relationship(&relationship, tx);
+            self.on_peer_connected(tx, session, relationship, Presence::WasOffline)?;
         }
         Ok(())
     }
 
     /// Rejects the offer of a log, and sends the reason to its sender.
-    fn pass_over(
+    fn reject_log_offer(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
         id: RelationshipId,
         objection: Objection,
-        requester: Asking,
+        requester: Requester,
     ) {
-        self.sessions.object(session, objection);
+        self.sessions.set_objection(session, objection);
         if objection == Objection::InUse {
             self.sessions.challenge(id);
         }
-        if requester == Asking::Us {
+        if requester == Requester::Us {
             self.send_objection(tx, session);
         }
         self.dial_again_later(tx, id);
@@ -270,9 +271,9 @@ impl Live {
 
     /// Sends a request in a session that was set aside, which then carries only our objection.
     pub(super) fn send_objection(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
-        let outbound_id = self.outbound_id();
+        let outbound_id = self.new_outbound_id();
         let link = session.link;
-        tx.effect(Effect::Send {
+        tx.push_effect(Effect::Send {
             outbound_id,
             link,
             channel: Channel::Session,
@@ -285,32 +286,36 @@ impl Live {
 
     /// Resumes dialling a peer after a handshake that did not lead to a session.
     pub(super) fn dial_again_later(&mut self, tx: &mut Tx<'_>, id: RelationshipId) {
-        if !self.sessions.is_coming(id) && !self.dialler.is_dialling(id) {
-            self.dialler.lost(id, tx.now.running, tx.rng);
+        if !self.sessions.is_connected_or_connecting(id) && !self.dialler.is_dialling(id) {
+            self.dialler.record_disconnect(id, tx.now.running, tx.rng);
         }
     }
 
     /// Records that two nodes claim to be the peer, if this answer shows that the connected one is
     /// alive after another offered to replace it.
-    pub(super) fn note_rival(
+    pub(super) fn detect_rival(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
         counter: u64,
     ) -> StepResult<()> {
-        if self.sessions.meets_challenge(session, counter)
+        if self.sessions.take_met_challenge(session, counter)
             && let Some(state) = self.sessions.get_mut(session)
         {
-            claim::rival_seen(tx, &mut Relationship::load(tx, state.relationship)?)?;
+            claim::record_rival(tx, &mut Relationship::load(tx, state.relationship)?)?;
         }
         Ok(())
     }
 
     /// Forgets our log's first chain value once the peer has acknowledged the first entry.
-    fn beginning_arrived(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+    fn forget_offer_if_acknowledged(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+    ) -> StepResult<()> {
         match Relationship::find(tx, id)? {
-            Some(relationship) if log::own(tx, &relationship)?.acknowledged > 0 => {
-                Ok(restore::arrived(tx, &relationship)?)
+            Some(relationship) if log::load_own(tx, &relationship)?.acknowledged > 0 => {
+                Ok(restore::forget_own_offer(tx, &relationship)?)
             }
             _ => Ok(()),
         }

@@ -13,7 +13,7 @@ use crate::{
     dispatch::kinds::Body,
     engine::fixtures::{Ours, TestRng},
     model::{
-        address::dial_address,
+        address::parse_multiaddr,
         codec::Coded,
         id::{Exchange, InvitationId, Link, LogId, OutboundId},
     },
@@ -22,14 +22,14 @@ use crate::{
         relationship::{Relationship, Side},
     },
     step::{
-        command::{self, Command, NodeKind, PairingStage, PeerState, Ticket, WordsAre},
+        command::{self, Command, NodeKind, PairingStage, PeerState, Ticket, WordsComparison},
         effect::{Channel, Effect, Message},
         event::Event,
         table::Table,
     },
     wire::{
         body::Profile,
-        pair::{Attempt, PairAnswer, PairRequest},
+        pair::{AttemptId, PairAnswer, PairRequest},
     },
 };
 
@@ -41,7 +41,7 @@ struct Stranger {
 
 /// A stranger's unsent fifth message, and the id of our log that it has learnt.
 struct Last {
-    attempt: Attempt,
+    attempt: AttemptId,
     fifth: PairRequest,
     our_log: LogId,
 }
@@ -110,7 +110,7 @@ fn told(paired: Paired, role: Role, rng: &mut TestRng) -> Vec<u8> {
         .hash(&paired.transcript)
         .u8(role.byte())
         .finish();
-    let key = paired.rs.schedule().profile_key;
+    let key = paired.secret.into_key_schedule().profile_key;
 
     seal(
         &key,
@@ -179,7 +179,7 @@ fn stage(ours: &mut Ours, id: InvitationId) -> PairingStage {
 }
 
 fn peers(ours: &mut Ours) -> usize {
-    ours.sees(|tx| Relationship::all(tx).unwrap().len())
+    ours.sees(|tx| Relationship::load_all(tx).unwrap().len())
 }
 
 /// A scanner knows the id of our log with another peer, and uses it for its own log.
@@ -187,7 +187,7 @@ fn peers(ours: &mut Ours) -> usize {
 fn a_scanner_pairs_under_the_log_id_of_another_relationship_and_touches_nothing_of_it() {
     let (mut ours, known) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
     let id = known[0].ours;
-    let taken = ours.sees(|tx| Relationship::load(tx, id).unwrap().my_log);
+    let taken = ours.sees(|tx| Relationship::load(tx, id).unwrap().my_first_log);
     let (_, invitation) = invites(&mut ours);
     let last = Stranger::at(Link(77), Some(taken)).scans(&mut ours, &invitation);
     let met = asks(&mut ours, Link(77), &last.fifth);
@@ -199,7 +199,7 @@ fn a_scanner_pairs_under_the_log_id_of_another_relationship_and_touches_nothing_
         },
     );
     assert!(
-        ours.sees(|tx| log::wire_entry(tx, id.scope(taken), 1).unwrap())
+        ours.sees(|tx| log::load_wire_entry(tx, id.scope(taken), 1).unwrap())
             .is_some(),
         "a stranger's leaving takes it along"
     );
@@ -246,7 +246,7 @@ fn a_pairing_that_failed_is_not_finished_behind_its_persons_back() {
         if confirmed {
             ours.does(command::Confirm {
                 id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             })
             .unwrap();
         }
@@ -268,11 +268,11 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
     for is_known in [true, false] {
         let (mut ours, known) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         let id = known[0].ours;
-        let taken = ours.sees(|tx| Relationship::load(tx, id).unwrap().their_log);
+        let taken = ours.sees(|tx| Relationship::load(tx, id).unwrap().their_first_log);
         let Stranger {
             mut rng, secrets, ..
         } = Stranger::at(Link(77), is_known.then_some(taken));
-        let address = dial_address("/ip4/192.0.2.9/tcp/4001").unwrap();
+        let address = parse_multiaddr("/ip4/192.0.2.9/tcp/4001").unwrap();
         let expires = ours.now().wall.as_millis() / 1_000 + 60;
         let invitation =
             Invitation::new(secrets.bundle().hash(), vec![address], expires, &mut rng).unwrap();
@@ -284,7 +284,7 @@ fn an_inviter_cannot_tell_whether_its_log_id_is_known_here() {
         let dialled = ours
             .takes(Event::Command {
                 ticket: Ticket(1),
-                command: accept.erase(),
+                command: accept.into_any(),
             })
             .effects;
         let outbound_id = dialled.iter().find_map(|effect| match effect {
@@ -389,7 +389,7 @@ fn a_stranger_that_was_turned_away_leaves_nothing_behind() {
 
     ours.does(command::Confirm {
         id,
-        words: WordsAre::Different,
+        words: WordsComparison::Different,
     })
     .unwrap();
     let left = ours
@@ -397,9 +397,9 @@ fn a_stranger_that_was_turned_away_leaves_nothing_behind() {
         .0
         .keys()
         .filter(|key| !before.contains(key))
-        .map(|key| Table::of(key));
+        .map(|key| Table::from_key(key));
     // Only the deadline for the confirmation is left, and it expires by itself.
-    assert_eq!(left.collect::<Vec<_>>(), [Some(Table::Ends)]);
+    assert_eq!(left.collect::<Vec<_>>(), [Some(Table::Deadlines)]);
 }
 
 #[test]
@@ -411,7 +411,7 @@ fn what_a_stranger_said_of_itself_goes_when_it_is_forgotten() {
         .claims(&mut ours, &confirmed, None)
         .expect("it is heard");
     let kept = |ours: &Ours| {
-        let tables = ours.memory.0.keys().map(|key| Table::of(key));
+        let tables = ours.memory.0.keys().map(|key| Table::from_key(key));
         tables
             .filter(|table| matches!(table, Some(Table::Entries | Table::EntryKeys)))
             .count()

@@ -1,7 +1,7 @@
 //! Delivers what is due to a connected peer, and acts on the notes that a step has left
 //! (`docs/PROTOCOL.md` §11).
 
-use super::{Live, links::is_over};
+use super::{EngineState, links::is_settled};
 use crate::{
     dispatch::capability_entries,
     exchanges::{offers, rekey, threads, wishes},
@@ -16,7 +16,7 @@ use crate::{
         case::Case,
         domain,
         log::{self, HeadReceived},
-        postings::{Owed, Postings},
+        postings::{PendingReply, Postings},
         relationship::{PeerRef, Relationship},
         watch_event,
     },
@@ -35,25 +35,25 @@ use crate::{
 
 /// Events for waiting commands. They are passed on at the end of the step, so a message that is
 /// refused halfway has no effect on them.
-pub(super) enum Heard {
+pub(super) enum WaitEvent {
     /// We are in sync with the peer, so reads that wait for it can proceed.
-    Word(RelationshipId),
+    InSync(RelationshipId),
     /// The peer has acknowledged our log up to this sequence.
-    Arrived {
+    Acknowledged {
         relationship: RelationshipId,
         through: u64,
     },
     /// A live read was answered.
-    Served {
+    LiveReadAnswered {
         nonce: [u8; 16],
         answer: Box<Result<FieldView, Refusal>>,
     },
     /// An ask arrived that a rule may answer.
-    Asked(RelationshipId, AskId),
+    AskReceived(RelationshipId, AskId),
     /// Both sides confirmed the pairing.
     Paired(RelationshipId),
     /// Our log to a peer ended, so the awaited entries in it will never be acknowledged.
-    Ended(RelationshipId),
+    LogEnded(RelationshipId),
 }
 
 /// Whether a peer was connected before its newest session.
@@ -63,20 +63,24 @@ pub(super) enum Presence {
     WasOffline,
 }
 
-impl Live {
+impl EngineState {
     /// Marks a session as authenticated, once the peer has shown that it holds the keys.
-    pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> StepResult<()> {
+    pub(super) fn on_session_authenticated(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+    ) -> StepResult<()> {
         let Some(state) = self.sessions.get_mut(session) else {
             return Ok(());
         };
-        if state.proved || state.objection.is_some() {
+        if state.is_authenticated || state.objection.is_some() {
             return Ok(());
         }
 
         let id = state.relationship;
         let link = state.link;
-        let resuming = state.resuming;
-        let presence = if self.sessions.is_live(id) {
+        let resuming = state.is_resuming;
+        let presence = if self.sessions.is_connected(id) {
             Presence::WasOnline
         } else {
             Presence::WasOffline
@@ -87,27 +91,29 @@ impl Live {
             return Ok(());
         };
 
-        self.recognised(tx, id)?;
-        if !self.dialled.contains_key(&link) {
+        self.clear_denials(tx, id)?;
+        if !self.outbound_links.contains_key(&link) {
             self.send_recall(tx, &relationship, link)?;
         }
 
-        let own_log = log::own(tx, &relationship)?;
+        let own_log = log::load_own(tx, &relationship)?;
         if resuming {
             // So far it has proved only the restore keys.
-            self.sessions.prove(session, own_log.acknowledged);
-            self.dialler.connected(id);
-            self.sessions.want(session);
+            self.sessions
+                .mark_authenticated(session, own_log.acknowledged);
+            self.dialler.record_connection(id);
+            self.sessions.request_sync(session);
             return Ok(());
         }
 
-        restore::arrived(tx, &relationship)?;
-        self.sessions.prove(session, own_log.acknowledged);
-        self.peer_connected(tx, session, relationship, presence)
+        restore::forget_own_offer(tx, &relationship)?;
+        self.sessions
+            .mark_authenticated(session, own_log.acknowledged);
+        self.on_peer_connected(tx, session, relationship, presence)
     }
 
     /// Sends a newly connected peer everything that is pending for it.
-    pub(super) fn peer_connected(
+    pub(super) fn on_peer_connected(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
@@ -116,89 +122,89 @@ impl Live {
     ) -> StepResult<()> {
         let id = relationship.id;
         let written_at = tx.wall();
-        heard_from(tx, &mut relationship, written_at)?;
+        on_peer_alive(tx, &mut relationship, written_at)?;
         if Arrival::is_chosen_seller(tx, &relationship)? {
-            self.confirm_here(tx, Relationship::load(tx, id)?)?;
+            self.confirm_pairing_locally(tx, Relationship::load(tx, id)?)?;
         }
 
-        tx.effect(Effect::Protect { link: session.link });
-        self.dialler.connected(id);
-        log::heard(tx, &relationship)?;
+        tx.push_effect(Effect::Protect { link: session.link });
+        self.dialler.record_connection(id);
+        log::mark_peer_seen(tx, &relationship)?;
         if relationship.boxes.is_needed {
-            Postings::change(tx, id, |row| {
-                row.owes = Owed::Nothing;
+            Postings::update(tx, id, |row| {
+                row.pending_reply = PendingReply::Nothing;
                 row.went_back_to = None;
             })?;
         }
         if presence == Presence::WasOffline {
-            watch_event::of_peer(tx, &relationship, "peer_online");
+            watch_event::emit_for_peer(tx, &relationship, "peer_online");
         }
 
         if matches!(relationship.state, PeerState::Paired | PeerState::Restored) {
             // An older program stored claims without checking them.
-            domain::plan_check(tx, &relationship)?;
-            self.tell_profile(tx, Relationship::load(tx, id)?)?;
-            usage::report(tx, &relationship)?;
-            expiry::tell_early_ends(tx, &relationship)?;
+            domain::schedule_check(tx, &relationship)?;
+            self.send_profile_if_changed(tx, Relationship::load(tx, id)?)?;
+            usage::send_report(tx, &relationship)?;
+            expiry::announce_early_expiries(tx, &relationship)?;
             offers::catch_up(tx, &relationship)?;
-            delivery::leaves(tx, &relationship)?;
-            threads::release(tx, &relationship)?;
-            self.give_owed(tx, &relationship)?;
-            self.cut_all(tx, &relationship)?;
+            delivery::mark_once_delivered(tx, &relationship)?;
+            threads::send_unsent(tx, &relationship)?;
+            self.make_owed_gifts(tx, &relationship)?;
+            self.deliver_all_due(tx, &relationship)?;
             rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
             rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
         }
 
-        capability_entries::tell_if_changed(tx, &relationship)?;
+        capability_entries::announce_if_changed(tx, &relationship)?;
         // The cells that were just appended may remove a value, so the peer stays on the waiting
         // list until it has them.
-        let own = log::own(tx, &relationship)?;
-        if self.settings.kind == NodeKind::Vendor && own.acknowledged + 1 == own.next {
-            tx.delete(&Key::waiting(id));
+        let own = log::load_own(tx, &relationship)?;
+        if self.settings.kind == NodeKind::Company && own.acknowledged + 1 == own.next_sequence {
+            tx.delete(&Key::peer_to_dial(id));
         }
 
-        self.plan_renewal(tx, &relationship)?;
-        self.try_direct(tx, &relationship);
-        self.sessions.want(session);
+        self.schedule_head_renewal(tx, &relationship)?;
+        self.try_direct_dial(tx, &relationship);
+        self.sessions.request_sync(session);
         Ok(())
     }
 
     /// Appends the due changes of all our grants to a peer.
-    pub(super) fn cut_all(
+    pub(super) fn deliver_all_due(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
     ) -> StepResult<()> {
-        for mut grant in delivery::due_to(tx, relationship.id)? {
-            delivery::cut(tx, relationship, &mut grant)?;
+        for mut grant in delivery::grants_due_to(tx, relationship.id)? {
+            delivery::cut_next_entry(tx, relationship, &mut grant)?;
         }
         Ok(())
     }
 
     /// Schedules the renewal of our head at half of the shortest lease that we lend to this peer.
-    pub(super) fn plan_renewal(
+    pub(super) fn schedule_head_renewal(
         &mut self,
         tx: &Tx<'_>,
         relationship: &Relationship,
     ) -> StepResult<()> {
-        let Some(session) = self.sessions.of(relationship.id) else {
+        let Some(session) = self.sessions.newest(relationship.id) else {
             return Ok(());
         };
 
-        let grants = Grant::open_with(tx, relationship.id)?;
+        let grants = Grant::load_open_with(tx, relationship.id)?;
         let active = grants.iter().filter(|grant| grant.is_lending(tx.wall()));
         let shortest = active.filter_map(Grant::lease).min();
         if let Some(session) = self.sessions.get_mut(session) {
             session.renew_every = shortest.map(|lease| lease / 2);
         }
 
-        self.next_renewal = self.sessions.renew(tx.now.running);
+        self.next_renewal = self.sessions.request_due_renewals(tx.now.running);
         Ok(())
     }
 
     /// Starts or stops asking a lender for a new head. A head from the future renews no lease, and
     /// by itself the lender sends the next one only after half a lease.
-    pub(super) fn plan_asking(
+    pub(super) fn schedule_head_requests(
         &mut self,
         tx: &Tx<'_>,
         id: RelationshipId,
@@ -206,59 +212,59 @@ impl Live {
     ) -> StepResult<()> {
         let is_leased =
             |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
-        let lacks_head =
-            head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
+        let lacks_head = head == HeadReceived::FromTheFuture
+            && Grant::load_open_with(tx, id)?.iter().any(is_leased);
 
         if let Some(session) = self.sessions.newest_mut(id)
             && session.lacks_head != lacks_head
         {
             session.lacks_head = lacks_head;
-            self.next_renewal = self.sessions.renew(tx.now.running);
+            self.next_renewal = self.sessions.request_due_renewals(tx.now.running);
         }
         Ok(())
     }
 
     /// Sends our profile if it changed since this peer last got it.
-    pub(super) fn tell_profile(
+    pub(super) fn send_profile_if_changed(
         &mut self,
         tx: &mut Tx<'_>,
         mut relationship: Relationship,
     ) -> StepResult<()> {
-        let mut profile = self.profile(&relationship);
-        if let Some(announced) = &relationship.told_profile
-            && self.is_cut_off_from(announced)
+        let mut profile = self.profile_for(&relationship);
+        if let Some(announced) = &relationship.announced_profile
+            && self.has_lost_network_since(announced)
         {
             // The old addresses may work again once the network is back.
             profile.addresses.clone_from(&announced.addresses);
         }
 
         // Our addresses are not reliable before the network is up, or while they are changing.
-        let are_addresses_settled = self.is_network_up && self.settles_at.is_none();
+        let are_addresses_settled = self.is_network_up && self.addresses_settle_at.is_none();
         let is_paired = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
         if !is_paired || !are_addresses_settled {
             return Ok(());
         }
 
-        self.provide_boxes(tx, &mut relationship, &profile)?;
-        let counter = relationship.counter_to_tell(tx)?;
+        self.provide_mailboxes(tx, &mut relationship, &profile)?;
+        let counter = relationship.counter_to_announce(tx)?;
         let has_changed = relationship
-            .told_profile
+            .announced_profile
             .as_ref()
             .is_some_and(|announced| *announced != profile)
-            || relationship.boxes.is_untold
-            || relationship.told_counter != counter
-            || domain::is_untold(tx, relationship.id)?
-            || sets::is_untold(tx, relationship.id)?;
+            || relationship.boxes.needs_announcing
+            || relationship.announced_counter != counter
+            || domain::needs_announcing(tx, relationship.id)?
+            || sets::needs_announcing(tx, relationship.id)?;
 
         if has_changed {
-            let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref())
-                .with_some(sets::tell(tx, relationship.id)?);
-            let extras = relationship.add_home(tx, extras)?;
-            log::append_with(tx, &relationship, &profile, &extras, None)?;
-            self.wait_for(tx, &relationship)?;
-            relationship.told_profile = Some(profile);
-            relationship.boxes.is_untold = false;
-            relationship.told_counter = counter;
+            let extras = Extras::from_option(domain::announce(tx, &relationship)?.as_ref())
+                .with_optional(sets::mark_announced(tx, relationship.id)?);
+            let extras = relationship.add_home_extras(tx, extras)?;
+            log::append_with_extras(tx, &relationship, &profile, &extras, None)?;
+            self.add_to_waiting_list(tx, &relationship)?;
+            relationship.announced_profile = Some(profile);
+            relationship.boxes.needs_announcing = false;
+            relationship.announced_counter = counter;
             relationship.save(tx);
         }
         Ok(())
@@ -266,13 +272,14 @@ impl Live {
 
     /// Puts a peer on a company's stored waiting list, so that it is dialled, also after a restart,
     /// until it has all our entries.
-    pub(super) fn wait_for(
+    pub(super) fn add_to_waiting_list(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
     ) -> StepResult<()> {
-        let key = Key::waiting(relationship.id);
-        let needs_listing = self.settings.kind == NodeKind::Vendor && relationship.can_be_dialled();
+        let key = Key::peer_to_dial(relationship.id);
+        let needs_listing =
+            self.settings.kind == NodeKind::Company && relationship.can_be_dialled();
         if needs_listing && !tx.has(&key)? {
             tx.put(&key, &PeerRef(relationship.id));
         }
@@ -281,34 +288,34 @@ impl Live {
 
     /// Puts a connected company that lacks entries on the waiting list. Unlike a person, it would
     /// not dial us again if we crashed now.
-    pub(super) fn wait_for_vendor(
+    pub(super) fn add_company_to_waiting_list(
         &mut self,
         tx: &mut Tx<'_>,
         id: RelationshipId,
     ) -> StepResult<()> {
-        if self.settings.kind == NodeKind::Vendor
+        if self.settings.kind == NodeKind::Company
             && let Some(peer) = Relationship::find(tx, id)?
-                .filter(|peer| peer.their_profile.kind == NodeKind::Vendor)
-            && log::own(tx, &peer)?.is_ahead()
+                .filter(|peer| peer.their_profile.kind == NodeKind::Company)
+            && log::load_own(tx, &peer)?.has_unacknowledged()
         {
-            self.wait_for(tx, &peer)?;
+            self.add_to_waiting_list(tx, &peer)?;
         }
         Ok(())
     }
 
     /// Makes sure that a peer soon learns of a revocation or a removal, by a dial or by a post.
-    pub(super) fn press_end(
+    pub(super) fn expedite_delivery(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
     ) -> StepResult<()> {
         self.replace_post(tx, relationship);
-        self.wait_for(tx, relationship)
+        self.add_to_waiting_list(tx, relationship)
     }
 
     /// Lets this step's answer carry the entries that were appended in it, so that no request of
     /// our own is needed.
-    pub(super) fn carried_by_answer(
+    pub(super) fn piggyback_on_answer(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
@@ -323,12 +330,12 @@ impl Live {
         let id = state.relationship;
         // Only an answer to a request of ours shows that the peer got our acknowledgement. After
         // that, the two can disconnect.
-        state.wanted = std::mem::take(&mut state.is_doubtful) || is_over(tx, id)?;
-        for other in tx.take_touched() {
+        state.needs_request = std::mem::take(&mut state.is_unconfirmed) || is_settled(tx, id)?;
+        for other in tx.take_peers_with_news() {
             if other == id {
-                self.wait_for_vendor(tx, id)?;
+                self.add_company_to_waiting_list(tx, id)?;
             } else {
-                tx.touch(other);
+                tx.note_has_news(other);
             }
         }
         Ok(())
@@ -336,25 +343,25 @@ impl Live {
 
     /// Records whether the disk is nearly full. Once it has space again, peers resend the entries
     /// that were skipped.
-    pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_low: bool) -> StepResult<()> {
-        self.is_short_of_room = is_low;
-        self.pairings.room(is_low);
+    pub(super) fn set_disk_low(&mut self, tx: &mut Tx<'_>, is_low: bool) -> StepResult<()> {
+        self.is_disk_low = is_low;
+        self.pairings.set_disk_low(is_low);
         if is_low {
             return Ok(());
         }
 
         self.quotas_used_bytes = 0;
         // A new session makes the peer resend the entries that we skipped.
-        for link in self.sessions.with_entries_left() {
-            self.close(tx, link);
+        for link in self.sessions.links_with_skipped_entries() {
+            self.close_link(tx, link);
         }
         Ok(())
     }
 
     /// Whether this peer is held to its quota, so that it cannot fill the disk and block our
     /// revocations. A pending peer is exempt, since it writes one entry at most.
-    pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> StepResult<bool> {
-        if !self.is_short_of_room {
+    pub(super) fn is_held_to_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> StepResult<bool> {
+        if !self.is_disk_low {
             return Ok(false);
         }
         Ok(Relationship::find(tx, id)?
@@ -362,46 +369,53 @@ impl Live {
     }
 
     /// Updates the in-memory state from the notes that the step has left so far.
-    pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+    pub(super) fn apply_notes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for note in tx.take_notes() {
             match note {
                 Note::Deadline(at) => {
-                    self.ends_at = Some(self.ends_at.map_or(at, |earliest| earliest.min(at)));
+                    self.next_deadline =
+                        Some(self.next_deadline.map_or(at, |earliest| earliest.min(at)));
                 }
-                Note::Asked(peer, ask) => self.heard.push(Heard::Asked(peer, ask)),
-                Note::Confirmed(id) => {
+                Note::AskReceived(peer, ask) => {
+                    self.wait_events.push(WaitEvent::AskReceived(peer, ask))
+                }
+                Note::PairingConfirmed(id) => {
                     let peer = Relationship::load(tx, id)?;
-                    if Arrival::confirms_itself(tx, &peer)? {
-                        self.confirm_here(tx, peer)?;
+                    if Arrival::confirms_automatically(tx, &peer)? {
+                        self.confirm_pairing_locally(tx, peer)?;
                     } else {
-                        self.pair_if_both(tx, peer)?;
+                        self.complete_pairing_if_confirmed(tx, peer)?;
                     }
                 }
-                Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
-                Note::Recall(id) => {
-                    self.recalling.changed.insert(id);
+                Note::Rekeyed(id) => self
+                    .hints
+                    .add_relationship(&Relationship::load(tx, id)?, tx),
+                Note::RecallChanged(id) => {
+                    self.recall_sender.changed.insert(id);
                 }
-                Note::Believed(id) => self.sessions.pause_ended(id),
-                Note::Described(id) => rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?,
+                Note::PauseLifted(id) => self.sessions.resend_after_pause(id),
+                Note::ProfileReceived(id) => {
+                    rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?
+                }
                 Note::PauseDue => self.probes.next_at = Some(tx.now.running),
-                Note::ProfileChanged => self.tell_where_we_are(tx)?,
-                Note::MarketsChanged => self.markets_changed(tx)?,
-                Note::Wish(id) => {
-                    wishes::tend(tx, self, id)?;
-                    self.read_notes(tx)?;
+                Note::ProfileChanged => self.announce_profile(tx)?,
+                Note::MarketsChanged => self.on_markets_changed(tx)?,
+                Note::WishDue(id) => {
+                    wishes::handle_due(tx, self, id)?;
+                    self.apply_notes(tx)?;
                 }
-                Note::Reached(limit, peer) => {
-                    self.reached.insert(limit, (tx.wall(), peer));
+                Note::LimitReached(limit, peer) => {
+                    self.reached_limits.insert(limit, (tx.wall(), peer));
                 }
-                Note::Uninvited(id) => self.uninvite(tx, id)?,
+                Note::InvitationDropped(id) => self.cancel_choice_invitation(tx, id)?,
                 Note::Ended(id) => {
                     let peer = Relationship::load(tx, id)?;
                     self.uses.report_last(tx, &peer)?;
-                    self.press_end(tx, &peer)?;
+                    self.expedite_delivery(tx, &peer)?;
                 }
                 Note::Served { peer, body, value } => {
                     let lender = Relationship::load(tx, peer)?;
-                    self.read_served(tx, &lender, &body, value.map(|value| *value))?;
+                    self.on_live_read_answer(tx, &lender, &body, value.map(|value| *value))?;
                 }
             }
         }
@@ -409,7 +423,7 @@ impl Live {
     }
 
     /// Records that our user confirmed that the words match.
-    pub(super) fn confirm_here(
+    pub(super) fn confirm_pairing_locally(
         &mut self,
         tx: &mut Tx<'_>,
         mut relationship: Relationship,
@@ -418,16 +432,20 @@ impl Live {
             return Ok(());
         }
 
-        let profile = self.profile(&relationship);
-        relationship.told_counter = relationship.counter_to_tell(tx)?;
+        let profile = self.profile_for(&relationship);
+        relationship.announced_counter = relationship.counter_to_announce(tx)?;
         relationship.confirm(tx, profile.clone());
         capability_entries::begin_log(tx, &relationship, &Paired { profile })?;
-        self.keep_in_touch(tx, &relationship);
-        self.pair_if_both(tx, relationship)
+        self.keep_dialling_if_person(tx, &relationship);
+        self.complete_pairing_if_confirmed(tx, relationship)
     }
 
     /// Completes a pairing if both sides have confirmed it.
-    fn pair_if_both(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> StepResult<()> {
+    fn complete_pairing_if_confirmed(
+        &mut self,
+        tx: &mut Tx<'_>,
+        mut relationship: Relationship,
+    ) -> StepResult<()> {
         if !relationship.confirmed_here
             || !relationship.confirmed_there
             || relationship.state != PeerState::Pending
@@ -439,32 +457,32 @@ impl Live {
         relationship.since = tx.wall();
         relationship.save(tx);
 
-        self.sessions.paired(relationship.id);
-        self.heard.push(Heard::Paired(relationship.id));
-        self.hints.learn(&relationship, tx);
-        self.keep_in_touch(tx, &relationship);
-        self.try_direct(tx, &relationship);
-        watch_event::of_peer(tx, &relationship, "paired");
-        crate::sharing::ask::welcome(tx, &relationship)
+        self.sessions.mark_paired(relationship.id);
+        self.wait_events.push(WaitEvent::Paired(relationship.id));
+        self.hints.add_relationship(&relationship, tx);
+        self.keep_dialling_if_person(tx, &relationship);
+        self.try_direct_dial(tx, &relationship);
+        watch_event::emit_for_peer(tx, &relationship, "paired");
+        crate::sharing::ask::send_invitation_ask(tx, &relationship)
     }
 
     /// Keeps dialling this peer if we are a person. Companies wait to be dialled.
-    fn keep_in_touch(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
+    fn keep_dialling_if_person(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if self.settings.kind == NodeKind::Person && relationship.can_be_dialled() {
-            self.dialler.want(relationship.id, tx.now.running);
+            self.dialler.add(relationship.id, tx.now.running);
         }
     }
 
     /// Checks that a lender's answer matches our live read, and queues its value or refusal for the
     /// waiting command.
-    fn read_served(
+    fn on_live_read_answer(
         &mut self,
         tx: &Tx<'_>,
         relationship: &Relationship,
         body: &Served,
         value: Option<StepResult<FieldView>>,
     ) -> StepResult<()> {
-        let Some(read) = self.waits.read_of(relationship.id, &body.nonce) else {
+        let Some(read) = self.replies.find_live_read(relationship.id, &body.nonce) else {
             return Ok(());
         };
 
@@ -490,7 +508,7 @@ impl Live {
             }
         };
 
-        self.heard.push(Heard::Served {
+        self.wait_events.push(WaitEvent::LiveReadAnswered {
             nonce: body.nonce,
             answer: Box::new(answer),
         });
@@ -498,33 +516,35 @@ impl Live {
     }
 
     /// Passes the step's events to the waiting commands, once the whole message was accepted.
-    pub(super) fn tell_those_who_wait(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for event in std::mem::take(&mut self.heard) {
+    pub(super) fn dispatch_wait_events(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        for event in std::mem::take(&mut self.wait_events) {
             match event {
-                Heard::Word(id) => {
-                    self.release_reads_of(tx, id)?;
-                    wishes::heard_from(tx, id)?;
-                    self.read_notes(tx)?;
+                WaitEvent::InSync(id) => {
+                    self.release_delayed_reads(tx, id)?;
+                    wishes::recheck_choices(tx, id)?;
+                    self.apply_notes(tx)?;
                 }
-                Heard::Arrived {
+                WaitEvent::Acknowledged {
                     relationship,
                     through,
-                } => self.waits.arrived(tx, relationship, through),
-                Heard::Served { nonce, answer } => match *answer {
+                } => self.replies.on_acknowledged(tx, relationship, through),
+                WaitEvent::LiveReadAnswered { nonce, answer } => match *answer {
                     Ok(view) => {
-                        let Some((peer, copies)) = self.waits.served(tx, &nonce, view) else {
+                        let Some((peer, copies)) =
+                            self.replies.complete_live_read(tx, &nonce, view)
+                        else {
                             continue;
                         };
-                        for (grant, selector) in copies.counted {
+                        for (grant, selector) in copies.selectors {
                             self.uses
-                                .count(peer, grant, selector, &copies.reason, tx.now);
+                                .count_read(peer, grant, selector, &copies.reason, tx.now);
                         }
                     }
-                    Err(refusal) => self.waits.refused(tx, &nonce, refusal),
+                    Err(refusal) => self.replies.fail_live_read(tx, &nonce, refusal),
                 },
-                Heard::Asked(peer, ask) => self.apply_rules(tx, peer, ask)?,
-                Heard::Paired(id) => self.pairings.paired(tx, id),
-                Heard::Ended(id) => self.waits.gone(tx, id),
+                WaitEvent::AskReceived(peer, ask) => self.apply_rules(tx, peer, ask)?,
+                WaitEvent::Paired(id) => self.pairings.complete(tx, id),
+                WaitEvent::LogEnded(id) => self.replies.stop_waiting_for(tx, id),
             }
         }
         Ok(())
@@ -533,20 +553,20 @@ impl Live {
 
 /// Does the upkeep that has to wait until a peer is known to be online: it forgets a lost mailbox,
 /// and gives a relationship of an earlier release its live keys.
-pub(super) fn heard_from(
+pub(super) fn on_peer_alive(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     written_at: Timestamp,
 ) -> StepResult<()> {
     if !relationship.is_doubted() {
-        relationship.forget_lost_box(tx, written_at)?;
+        relationship.clear_lost_box(tx, written_at)?;
     }
 
     if relationship.live_seed.is_none() && relationship.state != PeerState::Pending {
-        relationship.leave_legacy_keys(tx);
-        for grant in Grant::with(tx, relationship.id)? {
-            if grant.direction == Direction::Given && !grant.awaited().is_empty() {
-                Recalls::add_loan(tx, &grant)?;
+        relationship.replace_legacy_keys(tx);
+        for grant in Grant::load_all_with(tx, relationship.id)? {
+            if grant.direction == Direction::Given && !grant.awaiting_purge().is_empty() {
+                Recalls::add_revocation(tx, &grant)?;
             }
         }
     }

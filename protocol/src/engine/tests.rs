@@ -10,7 +10,7 @@ use crate::{
     dispatch::kinds::{self, Body},
     engine::fixtures::{Ours, Peer},
     model::{
-        address::multiaddr,
+        address::to_multiaddr,
         id::{GrantId, RelationshipId},
         limits::ADDRESSES_MAX,
         path::Path,
@@ -24,7 +24,7 @@ use crate::{
     },
     sharing::{delivery, grant::Grant},
     step::{
-        command::{self, NodeKind, Page, PeerState, PeerView, Purge},
+        command::{self, NodeKind, Page, PeerState, PeerView, PurgeState},
         effect::Effect,
         event::Event,
         table::{Key, Table},
@@ -78,7 +78,7 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
             .unwrap()
             .addresses()
             .iter()
-            .map(multiaddr)
+            .map(to_multiaddr)
             .collect()
     };
 
@@ -110,7 +110,7 @@ fn was_told(ours: &mut Ours, peer: &mut Peer) {
     let id = peer.ours;
     ours.begins_again_with(|tx| {
         let mut relationship = Relationship::load(tx, id).unwrap();
-        relationship.told_profile = Some(relationship.their_profile.clone());
+        relationship.announced_profile = Some(relationship.their_profile.clone());
         relationship.save(tx);
     });
     ours.greeted_by(peer);
@@ -118,7 +118,12 @@ fn was_told(ours: &mut Ours, peer: &mut Peer) {
 }
 
 fn told(ours: &mut Ours, id: RelationshipId) -> Profile {
-    ours.sees(|tx| Relationship::load(tx, id).unwrap().told_profile.unwrap())
+    ours.sees(|tx| {
+        Relationship::load(tx, id)
+            .unwrap()
+            .announced_profile
+            .unwrap()
+    })
 }
 
 /// Reports our listening addresses and lets them settle. Returns the resulting effects.
@@ -150,7 +155,7 @@ fn addresses_that_come_and_go_one_by_one_are_told_once_and_none_where_only_this_
     let written = |ours: &mut Ours| {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            log::own(tx, &relationship).unwrap().next
+            log::load_own(tx, &relationship).unwrap().next_sequence
         })
     };
     let before = written(&mut ours);
@@ -192,7 +197,7 @@ fn a_node_that_only_its_own_machine_reaches_now_tells_its_name_all_the_same() {
             addresses,
             ..relationship.their_profile.clone()
         };
-        relationship.told_profile = Some(before);
+        relationship.announced_profile = Some(before);
         relationship.save(tx);
     });
     ours.greeted_by(&mut peer);
@@ -219,7 +224,7 @@ fn a_vendor_that_starts_where_it_was_calls_nobody_for_it_and_one_that_moved_does
 
     ours.begins_again_with(|tx| {
         let mut relationship = Relationship::load(tx, id).unwrap();
-        relationship.told_profile = Some(Profile {
+        relationship.announced_profile = Some(Profile {
             addresses,
             ..relationship.their_profile.clone()
         });
@@ -284,12 +289,15 @@ fn a_vendor_calls_all_for_whom_there_is_something_however_many_they_are() {
                 let mut relationship = Relationship::load(tx, first).unwrap();
                 relationship.id = RelationshipId::random(tx.rng);
                 relationship.their_profile.addresses = vec![format!("/ip4/192.0.2.1/tcp/{number}")];
-                relationship.told_profile = Some(relationship.their_profile.clone());
+                relationship.announced_profile = Some(relationship.their_profile.clone());
                 relationship.save(tx);
                 let chain = || crate::step::secret::StoredKey::from_bytes(&[1; 32]);
-                crate::peer::log::create(tx, &relationship, chain(), chain());
+                crate::peer::log::create_both(tx, &relationship, chain(), chain());
                 if !moves {
-                    tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
+                    tx.put(
+                        &Key::peer_to_dial(relationship.id),
+                        &PeerRef(relationship.id),
+                    );
                 }
             }
         });
@@ -391,7 +399,7 @@ fn a_change_of_the_network_ends_the_wait_for_the_next_call() {
 
 #[test]
 fn a_node_subscribes_to_all_mailboxes_or_none_whoever_its_peers_are() {
-    for (kind, mailboxes) in [(NodeKind::Vendor, hint::MAILBOXES), (NodeKind::Person, 0)] {
+    for (kind, mailboxes) in [(NodeKind::Company, hint::MAILBOXES), (NodeKind::Person, 0)] {
         let (mut ours, _) = with_one(Side::Inviter);
         ours.starts_again_as(kind);
         let mut listens_to = Vec::new();
@@ -432,7 +440,7 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
         after: None,
     };
 
-    let Ok(Some(grants)) = ours.does(view::Grants {
+    let Ok(Some(grants)) = ours.does(view::ListGrants {
         direction: None,
         peer: None,
         page,
@@ -494,7 +502,7 @@ fn a_hint_under_keys_that_were_just_changed_is_followed() {
     let id = peer.ours;
     let bytes = ours.sees(|tx| {
         let relationship = Relationship::load(tx, id).unwrap();
-        assert_eq!(relationship.speaks, 1, "the keys are new");
+        assert_eq!(relationship.hello_generation, 1, "the keys are new");
         hint::encode(&relationship.hint_key(), Role::Inviter, tx.wall())
     });
     let step = ours.takes(Event::Hint { topic: 0, bytes });
@@ -573,7 +581,7 @@ fn who_forgets_a_peer_in_the_middle_of_a_change_of_keys_hears_that_it_dropped_wh
 
     let id = peer.ours;
     let purge = ours.sees(|tx| Grant::find(tx, id, grant).unwrap().unwrap().purge);
-    assert_eq!(purge, Purge::Confirmed);
+    assert_eq!(purge, PurgeState::Confirmed);
 }
 
 #[test]
@@ -595,15 +603,15 @@ fn each_entry_says_how_far_its_writer_had_the_other_side() {
 
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            let own = log::own(tx, &relationship).unwrap();
-            let their = log::theirs(tx, &relationship).unwrap();
-            let (signed, _) = kinds::kept_body(tx, &relationship, own.log, own.next - 1)
+            let own = log::load_own(tx, &relationship).unwrap();
+            let their = log::load_peer(tx, &relationship).unwrap();
+            let (signed, _) = kinds::load_body(tx, &relationship, own.log, own.next_sequence - 1)
                 .unwrap()
                 .unwrap();
             let said = signed.acknowledged;
             assert_eq!(
                 (said.log, said.sequence, said.hash),
-                (their.log, their.next - 1, their.last)
+                (their.log, their.next_sequence - 1, their.last_hash)
             );
             assert!(said.sequence > u64::from(number));
         });
@@ -657,7 +665,7 @@ fn what_waits_is_counted_to_a_bound_for_all_together_and_a_column_that_is_not_ov
     ours.loses(&one);
     ours.loses(&other);
     let due = |ours: &mut Ours, most| {
-        ours.sees(|tx| delivery::count_due(tx, &Grant::all_open(tx).unwrap(), most).unwrap())
+        ours.sees(|tx| delivery::count_due(tx, &Grant::load_all_open(tx).unwrap(), most).unwrap())
     };
     assert_eq!(due(&mut ours, 9), 0);
 

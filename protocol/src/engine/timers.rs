@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use super::Live;
+use super::EngineState;
 use crate::{
     dispatch::cases,
     exchanges::rekey,
@@ -22,8 +22,8 @@ use crate::{
 struct Timer {
     runs: Runs,
     /// Returns the time until it is due, or `None` if it is not set.
-    due_in: fn(&Live, Now) -> Option<Duration>,
-    work: fn(&mut Live, &mut Tx<'_>) -> StepResult<()>,
+    due_in: fn(&EngineState, Now) -> Option<Duration>,
+    work: fn(&mut EngineState, &mut Tx<'_>) -> StepResult<()>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -38,126 +38,126 @@ enum Runs {
 const TIMERS: &[Timer] = &[
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, _| at_once(state.is_counting()),
-        work: |state, tx| Ok(state.count_on(tx)?),
+        due_in: |state, _| immediately_if(state.is_counting()),
+        work: |state, tx| Ok(state.continue_census(tx)?),
     },
     Timer {
         runs: Runs::EveryTick,
-        due_in: |state, now| state.pairings.next_in(now),
-        work: Live::expire_pairings,
+        due_in: |state, now| state.pairings.time_until_tick(now),
+        work: EngineState::expire_pairings,
     },
     Timer {
         runs: Runs::EveryTick,
-        due_in: |state, now| running(state.waits.next_at(), now),
-        work: Live::expire_waits,
+        due_in: |state, now| until_monotonic(state.replies.next_at(), now),
+        work: EngineState::expire_replies,
     },
     Timer {
         runs: Runs::EveryTick,
-        due_in: |state, now| running(state.first_word.next_at(), now),
-        work: Live::release_reads,
+        due_in: |state, now| until_monotonic(state.delayed_reads.next_at(), now),
+        work: EngineState::release_timed_out_reads,
     },
     Timer {
         runs: Runs::EveryTick,
-        due_in: |state, now| running(state.next_renewal, now),
-        work: Live::renew_heads,
+        due_in: |state, now| until_monotonic(state.next_renewal, now),
+        work: EngineState::renew_heads,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| running(state.uses.due_at(), now),
-        work: Live::write_uses,
+        due_in: |state, now| until_monotonic(state.uses.due_at(), now),
+        work: EngineState::flush_uses,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| running(state.audit.due_at(), now),
-        work: |state, tx| Ok(state.audit.write(tx)?),
+        due_in: |state, now| until_monotonic(state.audit.due_at(), now),
+        work: |state, tx| Ok(state.audit.flush(tx)?),
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| wall(state.ends_at, now),
-        work: Live::meet_deadlines,
+        due_in: |state, now| until_wall_time(state.next_deadline, now),
+        work: EngineState::meet_deadlines,
     },
     Timer {
         runs: Runs::EveryTick,
-        due_in: |state, _| at_once(state.hints_stale),
-        work: Live::refresh_hints,
+        due_in: |state, _| immediately_if(state.are_hints_stale),
+        work: EngineState::refresh_hints,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| running(Some(state.next_rekey), now),
-        work: Live::rekey_and_report,
+        due_in: |state, now| until_monotonic(Some(state.next_rekey), now),
+        work: EngineState::rekey_and_report,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| running(state.probes.next_at, now),
-        work: Live::look_for_former_homes,
+        due_in: |state, now| until_monotonic(state.probes.next_at, now),
+        work: EngineState::probe_former_homes,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| wall(state.probes.pause_ends, now),
-        work: Live::look_for_former_homes,
+        due_in: |state, now| until_wall_time(state.probes.pause_ends, now),
+        work: EngineState::probe_former_homes,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, _| at_once(state.jobs),
-        work: Live::job,
+        due_in: |state, _| immediately_if(state.may_have_jobs),
+        work: EngineState::run_next_job,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| running(state.next_bucket, now),
-        work: Live::advance_round,
+        due_in: |state, now| until_monotonic(state.next_reseal, now),
+        work: EngineState::advance_reseal_round,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| running(state.next_dismissal(), now),
-        work: Live::dismiss,
+        due_in: |state, now| until_monotonic(state.next_dismissal(), now),
+        work: EngineState::dismiss_surplus_sessions,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| wall(state.dialler.first_visit(), now),
-        work: Live::begin_visits,
+        due_in: |state, now| until_wall_time(state.dialler.first_visit(), now),
+        work: EngineState::begin_visits,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: Live::next_announcement_in,
-        work: Live::announce,
+        due_in: EngineState::next_announcement_in,
+        work: EngineState::announce_addresses,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, _| at_once(state.review.is_some()),
-        work: Live::review_boxes,
+        due_in: |state, _| immediately_if(state.mailbox_review.is_some()),
+        work: EngineState::review_mailboxes,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| running(state.recalling.keeper.next_at(), now),
-        work: Live::attempt_recall,
+        due_in: |state, now| until_monotonic(state.recall_sender.scheduler.next_at(), now),
+        work: EngineState::attempt_recall,
     },
     Timer {
         runs: Runs::WhenDue,
-        due_in: |state, now| running(state.keeper.next_at(), now),
-        work: Live::keep,
+        due_in: |state, now| until_monotonic(state.post_scheduler.next_at(), now),
+        work: EngineState::post_next_kept_message,
     },
     Timer {
         runs: Runs::EveryTick,
-        due_in: |state, now| running(state.dialler.next_at(), now),
-        work: Live::dial,
+        due_in: |state, now| until_monotonic(state.dialler.next_at(), now),
+        work: EngineState::dial_due_peers,
     },
 ];
 
 /// The time left until a moment on the monotonic clock.
-fn running(at: Option<Duration>, now: Now) -> Option<Duration> {
+fn until_monotonic(at: Option<Duration>, now: Now) -> Option<Duration> {
     at.map(|at| at.saturating_sub(now.running))
 }
 
 /// The time left until a moment on the wall clock.
-fn wall(at: Option<Timestamp>, now: Now) -> Option<Duration> {
+fn until_wall_time(at: Option<Timestamp>, now: Now) -> Option<Duration> {
     at.map(|at| at.since(now.wall))
 }
 
-fn at_once(has_work: bool) -> Option<Duration> {
+fn immediately_if(has_work: bool) -> Option<Duration> {
     has_work.then_some(Duration::ZERO)
 }
 
-impl Live {
+impl EngineState {
     /// The time until the first timer is due. `None` if none is set.
     pub(super) fn next_timer(&self, now: Now) -> Option<Duration> {
         TIMERS
@@ -181,21 +181,21 @@ impl Live {
         Ok(self.pairings.tick(tx)?)
     }
 
-    fn expire_waits(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.waits.tick(tx);
+    fn expire_replies(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        self.replies.expire(tx);
         Ok(())
     }
 
     /// Answers the reads that have waited long enough for their lender.
-    fn release_reads(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for id in self.first_word.late(tx.now.running) {
-            self.release_reads_of(tx, id)?;
+    fn release_timed_out_reads(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        for id in self.delayed_reads.timed_out_peers(tx.now.running) {
+            self.release_delayed_reads(tx, id)?;
         }
         Ok(())
     }
 
     fn renew_heads(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.next_renewal = self.sessions.renew(tx.now.running);
+        self.next_renewal = self.sessions.request_due_renewals(tx.now.running);
         Ok(())
     }
 
@@ -205,44 +205,48 @@ impl Live {
     }
 
     fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.ends_at = cases::meet_deadlines(tx)?;
+        self.next_deadline = cases::run_due_deadlines(tx)?;
         Ok(())
     }
 
     fn refresh_hints(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.hints_stale = self.hints.refresh(tx)?;
+        self.are_hints_stale = self.hints.refresh(tx)?;
         Ok(())
     }
 
     /// For each connected peer, changes keys if that is due, sends the delayed reports of use, and
     /// tries again to replace a session through a market by a direct one.
     fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
-        for id in self.sessions.relationships() {
+        self.next_rekey = tx.now.running + rekey::CHECK_INTERVAL;
+        for id in self.sessions.connected_peers() {
             if let Some(mut relationship) = Relationship::find(tx, id)? {
-                self.sessions.count_reports_anew(id);
+                self.sessions.reset_report_count(id);
                 if relationship.state == PeerState::Paired {
-                    usage::report(tx, &relationship)?;
+                    usage::send_report(tx, &relationship)?;
                 }
                 rekey::start_if_due(tx, &mut relationship)?;
                 rekey::reply_if_due(tx, &mut relationship)?;
-                self.try_direct(tx, &relationship);
+                self.try_direct_dial(tx, &relationship);
             }
         }
         Ok(())
     }
 
     fn next_announcement_in(&self, now: Now) -> Option<Duration> {
-        at_once(self.looked_through.is_some()).or(running(self.settles_at, now))
+        immediately_if(self.announce_cursor.is_some())
+            .or(until_monotonic(self.addresses_settle_at, now))
     }
 
     /// Sends our addresses to peers once they have settled, a page of peers at a time.
-    fn announce(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if self.settles_at.is_some_and(|at| at <= tx.now.running) {
-            self.settles_at = None;
-            self.tell_where_we_are(tx)?;
-        } else if let Some(last) = self.looked_through {
-            self.dial_who_cannot_find_us(tx, Some(last))?;
+    fn announce_addresses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        if self
+            .addresses_settle_at
+            .is_some_and(|at| at <= tx.now.running)
+        {
+            self.addresses_settle_at = None;
+            self.announce_profile(tx)?;
+        } else if let Some(last) = self.announce_cursor {
+            self.dial_peers_with_stale_address(tx, Some(last))?;
         }
         Ok(())
     }

@@ -6,12 +6,12 @@
 
 use std::time::Duration;
 
-use super::Live;
+use super::EngineState;
 use crate::{
-    link::session::Guest,
+    link::session::GuestKind,
     model::{
         id::RelationshipId,
-        limits::{SESSIONS_KEPT, VISIT_WITHIN},
+        limits::{IDLE_SESSIONS_MAX, VISIT_WITHIN},
     },
     peer::{capabilities, case::Case, relationship::Relationship},
     sharing::grant::Grant,
@@ -25,35 +25,35 @@ use crate::{
 };
 
 /// The wait before sessions that were busy are checked again.
-const LOOK_AGAIN: Duration = Duration::from_millis(500);
+const RECHECK_AFTER: Duration = Duration::from_millis(500);
 /// The shortest absence, so that no company makes a customer dial without a pause.
 const AWAY_MIN: Duration = Duration::from_secs(1);
 
-impl Live {
+impl EngineState {
     /// When to end sessions. `None` unless this is a company with too many.
     pub(super) fn next_dismissal(&self) -> Option<Duration> {
-        let is_overfull = self.settings.kind == NodeKind::Vendor
-            && self.sessions.surplus(self.protected.len()) > 0;
-        is_overfull.then_some(self.dismisses_from)
+        let is_overfull = self.settings.kind == NodeKind::Company
+            && self.sessions.surplus(self.protected_links.len()) > 0;
+        is_overfull.then_some(self.dismissals_resume_at)
     }
 
     /// Ends the idle sessions that are too many.
-    pub(super) fn dismiss(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+    pub(super) fn dismiss_surplus_sessions(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.sessions.drop_spares();
-        self.follow_ended(tx)?;
+        self.clean_up_ended_sessions(tx)?;
 
-        let surplus = self.sessions.surplus(self.protected.len());
+        let surplus = self.sessions.surplus(self.protected_links.len());
         let leaving = self
             .sessions
-            .next_to_leave(surplus, tx.now.running, |peer| guest_of(tx, peer))?;
-        self.dismisses_from = tx.now.running;
+            .choose_sessions_to_end(surplus, tx.now.running, |peer| classify_guest(tx, peer))?;
+        self.dismissals_resume_at = tx.now.running;
         if leaving.len() < surplus {
-            self.dismisses_from += LOOK_AGAIN;
+            self.dismissals_resume_at += RECHECK_AFTER;
         }
 
         for (session, peer, guest) in leaving {
-            if guest == Guest::Older {
-                self.hang_up(peer);
+            if guest == GuestKind::Legacy {
+                self.disconnect(peer);
             } else {
                 self.send_dismissal(tx, session, peer)?;
             }
@@ -76,9 +76,12 @@ impl Live {
             seconds: longest - jitter,
         };
 
-        let outbound_id = self.outbound_id();
-        if let Some(bytes) = self.sessions.dismiss(tx, session, dismissal, outbound_id) {
-            tx.effect(Effect::Send {
+        let outbound_id = self.new_outbound_id();
+        if let Some(bytes) = self
+            .sessions
+            .seal_dismissal(tx, session, dismissal, outbound_id)
+        {
+            tx.push_effect(Effect::Send {
                 outbound_id,
                 link: session.link,
                 channel: Channel::Session,
@@ -89,68 +92,71 @@ impl Live {
     }
 
     /// Ends a session whose peer has answered its dismissal.
-    pub(super) fn see_off(&mut self, session: SessionRef) {
-        if let Some(peer) = self.sessions.take_leaving(session) {
-            self.hang_up(peer);
+    pub(super) fn disconnect_if_dismissed(&mut self, session: SessionRef) {
+        if let Some(peer) = self.sessions.take_dismissed(session) {
+            self.disconnect(peer);
         }
     }
 
     /// Disconnects from a peer. It is dialled again only if it lacks entries.
-    fn hang_up(&mut self, peer: RelationshipId) {
-        self.dialler.forget(peer);
-        self.sessions.drop_peer(peer);
+    fn disconnect(&mut self, peer: RelationshipId) {
+        self.dialler.remove(peer);
+        self.sessions.remove_peer(peer);
     }
 
     /// Notes when to return to a peer that is about to disconnect.
-    pub(super) fn dismissed(
+    pub(super) fn on_dismissed(
         &mut self,
         tx: &Tx<'_>,
         peer: RelationshipId,
         dismissal: Dismissal,
     ) -> StepResult<()> {
         let wait = dismissal
-            .wait()
+            .delay()
             .min(longest_absence(tx, peer)?)
             .max(AWAY_MIN);
-        self.dialler.dismissed(peer, wait, tx.now);
+        self.dialler.record_dismissal(peer, wait, tx.now);
         Ok(())
     }
 
     /// Whether our entries are expected to reach a peer within moments: it is connected, or we left
     /// only because it was full.
     pub(super) fn is_within_reach(&self, peer: RelationshipId) -> bool {
-        self.sessions.is_live(peer) || self.dialler.next_visit(peer).is_some()
+        self.sessions.is_connected(peer) || self.dialler.next_visit(peer).is_some()
     }
 
     /// Whether a peer may be online although it is not connected, because one of the two sides is
     /// full.
     pub(super) fn may_be_visiting(&self, peer: RelationshipId) -> bool {
-        let is_nearly_full =
-            self.settings.kind == NodeKind::Vendor && self.sessions.online() > SESSIONS_KEPT / 2;
-        !self.sessions.is_live(peer) && (is_nearly_full || self.dialler.next_visit(peer).is_some())
+        let is_nearly_full = self.settings.kind == NodeKind::Company
+            && self.sessions.connected_count() > IDLE_SESSIONS_MAX / 2;
+        !self.sessions.is_connected(peer)
+            && (is_nearly_full || self.dialler.next_visit(peer).is_some())
     }
 }
 
 /// Classifies a connected peer, which decides how soon a full company ends its session.
-fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Guest> {
+fn classify_guest(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<GuestKind> {
     if Relationship::find(tx, peer)?.is_none_or(|peer| peer.state == PeerState::Pending) {
-        return Ok(Guest::Pairing);
+        return Ok(GuestKind::Pairing);
     }
     if !capabilities::peer_reads(tx, peer, (Dismissal::KIND, 1), &Extras::default())? {
-        return Ok(Guest::Older);
+        return Ok(GuestKind::Legacy);
     }
 
     let is_read_live = |grant: &Grant| grant.mode == Mode::Reference && grant.is_active(tx.wall());
-    Ok(if Grant::open_with(tx, peer)?.iter().any(is_read_live) {
-        Guest::ReadLive
-    } else {
-        Guest::Visitor
-    })
+    Ok(
+        if Grant::load_open_with(tx, peer)?.iter().any(is_read_live) {
+            GuestKind::ReadLive
+        } else {
+            GuestKind::Visitor
+        },
+    )
 }
 
 /// A quarter of the shortest lease in either direction, and [`VISIT_WITHIN`] at most.
 fn longest_absence(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Duration> {
-    let grants = Grant::open_with(tx, peer)?;
+    let grants = Grant::load_open_with(tx, peer)?;
     let leases = grants
         .iter()
         .filter(|grant| grant.is_active(tx.wall()))

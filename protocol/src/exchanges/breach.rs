@@ -13,7 +13,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        capabilities::unless_too_old, case::Case, log, relationship::Relationship, watch_event,
+        capabilities::ignore_peer_too_old, case::Case, log, relationship::Relationship, watch_event,
     },
     sharing::grant::{Grant, hex, overlap},
     step::{
@@ -26,14 +26,14 @@ use crate::{
     wire::notice::Notice,
 };
 
-const AT_ONCE: usize = 100;
+const PEERS_PER_PAGE: usize = 100;
 /// The most notices that are listed for one peer. Older ones stay in the log.
-pub const KEPT_MAX: usize = 16;
+pub const NOTICES_MAX: usize = 16;
 
 /// Notifies one page of peers. The output is the petnames of the affected peers, and the cursor of
 /// the next page.
 #[derive(Clone, Debug, Default)]
-pub struct Tell {
+pub struct NotifyBreach {
     /// What may have leaked.
     pub selectors: Vec<Selector>,
     /// Grants that ended before this time are not affected.
@@ -46,7 +46,7 @@ pub struct Tell {
     pub after: Option<RelationshipId>,
 }
 
-impl Task for Tell {
+impl Task for NotifyBreach {
     type Output = (Vec<String>, Option<RelationshipId>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
@@ -56,10 +56,10 @@ impl Task for Tell {
         }
 
         Refusal::check_length("text", &self.text, TEXT_MAX_BYTES)?;
-        let page = Relationship::page(tx, self.after, AT_ONCE)?;
+        let page = Relationship::load_page(tx, self.after, PEERS_PER_PAGE)?;
         let mut names = Vec::new();
         for peer in &page {
-            let affected = self.touched(tx, peer.id)?;
+            let affected = self.affected_selectors(tx, peer.id)?;
             if !affected.is_empty() {
                 names.push(peer.petname.clone());
             }
@@ -74,25 +74,29 @@ impl Task for Tell {
                     text: self.text.clone(),
                 };
                 // A peer that cannot read notices must not keep the others from being notified.
-                unless_too_old(log::append(tx, peer, &notice, None))?;
+                ignore_peer_too_old(log::append(tx, peer, &notice, None))?;
             }
         }
-        Ok((names, page.get(AT_ONCE - 1).map(|last| last.id)))
+        Ok((names, page.get(PEERS_PER_PAGE - 1).map(|last| last.id)))
     }
 }
 
-impl Tell {
+impl NotifyBreach {
     /// The selectors held from this peer that may have leaked, each as its grant and index.
-    fn touched(&self, tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<(GrantId, u16)>> {
+    fn affected_selectors(
+        &self,
+        tx: &Tx<'_>,
+        peer: RelationshipId,
+    ) -> StoreResult<Vec<(GrantId, u16)>> {
         let mut affected = Vec::new();
-        for grant in Grant::with(tx, peer)? {
+        for grant in Grant::load_all_with(tx, peer)? {
             if grant.is_ours() || grant.mode == Mode::Give {
                 continue;
             }
 
             for (index, lent) in (0..).zip(&grant.selectors) {
                 // A revocation can arrive late, and the copy was here until it was dropped.
-                let ended_at = lent.taken_back.or(grant.ended_at());
+                let ended_at = lent.revoked_at.or(grant.ended_at());
                 let was_held = ended_at.is_none() || ended_at.max(grant.purged_at) >= self.since;
                 let is_named = self
                     .selectors
@@ -119,19 +123,23 @@ pub struct Breach {
     /// The holder's description of it.
     pub text: String,
     /// The selectors of our grants that may have leaked.
-    pub touched: Vec<(GrantId, Selector)>,
+    pub affected: Vec<(GrantId, Selector)>,
     /// Whether the person has dealt with it.
     pub is_done: bool,
 }
 
 impl Coded for Breach {}
 
-fn prefix(peer: RelationshipId) -> Key {
-    Key::table(Table::Breaches).and(peer.as_bytes())
+fn notices_key(peer: RelationshipId) -> Key {
+    Key::table(Table::Breaches).join(peer.as_bytes())
 }
 
 /// Stores a peer's notice, limited to our grants to that peer. A repeated notice is stored once.
-pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> StoreResult<()> {
+pub(crate) fn store_notice(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    notice: &Notice,
+) -> StoreResult<()> {
     let Notice::Breach {
         touched: named,
         since,
@@ -143,23 +151,23 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> St
 
     let mut affected = Vec::new();
     for (id, index) in named {
-        if let Some(grant) = Grant::find_as(tx, peer.id, *id, Direction::Given)?
-            && let Some(lent) = grant.lent(*index)
+        if let Some(grant) = Grant::find_with_direction(tx, peer.id, *id, Direction::Given)?
+            && let Some(lent) = grant.lent_at(*index)
         {
             affected.push((*id, lent.selector.clone()));
         }
     }
 
-    let stored = tx.scan::<Breach>(&prefix(peer.id), None, KEPT_MAX)?;
+    let stored = tx.scan::<Breach>(&notices_key(peer.id), None, NOTICES_MAX)?;
     let is_repeated = stored
         .iter()
-        .any(|(_, other)| !other.is_done && other.touched == affected && other.text == *text);
+        .any(|(_, other)| !other.is_done && other.affected == affected && other.text == *text);
     if affected.is_empty() || is_repeated {
         return Ok(());
     }
 
     // The oldest notice that was dealt with is evicted first.
-    if stored.len() == KEPT_MAX
+    if stored.len() == NOTICES_MAX
         && let Some((oldest, _)) = stored
             .iter()
             .min_by_key(|(_, other)| (!other.is_done, other.at))
@@ -174,22 +182,25 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> St
         at,
         since: since.filter(|since| *since <= at),
         text: text.clone(),
-        touched: affected,
+        affected,
         is_done: false,
     };
-    tx.put(&prefix(peer.id).and(&id), &breach);
-    watch_event::of_case(tx, peer, "breach", shown(id));
+    tx.put(&notices_key(peer.id).join(&id), &breach);
+    watch_event::emit_for_case(tx, peer, "breach", short_id(id));
     Ok(())
 }
 
-fn shown(id: [u8; 16]) -> String {
+fn short_id(id: [u8; 16]) -> String {
     hex(&id[..4])
 }
 
 /// When the newest notice of this peer arrived.
-pub(crate) fn last(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
+pub(crate) fn last_notice_time(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+) -> StoreResult<Option<Timestamp>> {
     Ok(tx
-        .scan::<Breach>(&prefix(peer), None, KEPT_MAX)?
+        .scan::<Breach>(&notices_key(peer), None, NOTICES_MAX)?
         .iter()
         .map(|(_, breach)| breach.at)
         .max())
@@ -197,7 +208,7 @@ pub(crate) fn last(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Time
 
 /// A notice as people see it.
 #[derive(Debug)]
-pub struct View {
+pub struct BreachView {
     /// Its id, as eight hexadecimal digits.
     pub id: String,
     /// The petname of the peer that sent it.
@@ -210,12 +221,12 @@ pub struct View {
 
 /// Lists the notices that we received, newest first.
 #[derive(Debug)]
-pub struct List;
+pub struct ListBreaches;
 
-impl Task for List {
-    type Output = Vec<View>;
+impl Task for ListBreaches {
+    type Output = Vec<BreachView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<View>> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<BreachView>> {
         let mut views = Vec::new();
         let all = tx.scan_all::<Breach>(&Key::table(Table::Breaches))?;
         // A peer chooses how many grants there are to read, so they are read once for all its
@@ -224,23 +235,23 @@ impl Task for List {
             let (first_key, _) = &notices[0];
             let peer = Relationship::load(tx, first_key.relationship_id())?;
             let mut lent = Vec::new();
-            for grant in Grant::open_with(tx, peer.id)? {
+            for grant in Grant::load_open_with(tx, peer.id)? {
                 if grant.is_lending(tx.wall()) {
-                    lent.extend(grant.selectors_at(&grant.live_selectors()));
+                    lent.extend(grant.selectors_at(&grant.live_indexes()));
                 }
             }
 
             for (key, breach) in notices {
                 let is_affected = |selector: &&Selector| {
                     breach
-                        .touched
+                        .affected
                         .iter()
                         .any(|(_, affected)| overlap(selector, affected))
                 };
                 let still_lent = lent.iter().filter(is_affected).cloned().collect();
                 let breach = breach.clone();
-                views.push(View {
-                    id: shown(key.last_id()),
+                views.push(BreachView {
+                    id: short_id(key.last_id()),
                     peer: peer.petname.clone(),
                     breach,
                     still_lent,
@@ -255,16 +266,16 @@ impl Task for List {
 
 /// Marks the notice with this id as dealt with.
 #[derive(Debug)]
-pub struct Done(pub String);
+pub struct MarkBreachDone(pub String);
 
-impl Task for Done {
+impl Task for MarkBreachDone {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let all = tx.scan_all::<Breach>(&Key::table(Table::Breaches))?;
         let found = all
             .into_iter()
-            .find(|(key, _)| shown(key.last_id()) == self.0);
+            .find(|(key, _)| short_id(key.last_id()) == self.0);
         let (key, mut breach) = found.ok_or(Refusal::NoSuchCase {
             id: self.0,
             verb: "breaches".to_owned(),

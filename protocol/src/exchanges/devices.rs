@@ -15,8 +15,8 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
 pub use self::{
-    state::{DETAILS, Detail, DeviceState, Loan},
-    tasks::{AskToTakeBack, DeviceLoan, DeviceView, List, Mark, Tend},
+    state::{DETAILS, Detail, DeviceState, ListedGrant},
+    tasks::{DeviceGrant, DeviceView, ListDevices, MarkDevice, RequestRevocation, SyncDevices},
 };
 use crate::{
     model::{
@@ -25,12 +25,12 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
         watch_event,
     },
-    sharing::{grant_history, revocation::take_back},
+    sharing::{grant_history, revocation::revoke},
     step::{
         command::PeerState,
         job::Job,
@@ -39,7 +39,7 @@ use crate::{
         tx::{Misbehaviour, Note, StepResult, Tx},
     },
     wire::{
-        extras::{UndeliveredLoan, UndeliveredLoans, WithinLimits},
+        extras::{UndeliveredGrant, UndeliveredGrants, WithinLimits},
         header::Hash,
     },
 };
@@ -82,33 +82,33 @@ pub enum DeviceEntry {
 /// The row of a relationship that our person has marked.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct DeviceRow {
-    has_told_mark: bool,
+    has_sent_mark: bool,
     is_marked_there: bool,
     /// The digest of the state that we last sent, and the sequence of its entry.
     sent: Option<(Hash, u64)>,
     /// What it last showed, and when that came.
-    theirs: Option<(DeviceState, Timestamp)>,
+    their_state: Option<(DeviceState, Timestamp)>,
     /// Its grants that we have asked it to revoke, for as long as it lists them.
     requested: Vec<GrantId>,
     is_blocked_here: bool,
     /// The fields of the details that we had when we last looked.
-    ours: Vec<String>,
+    our_fields: Vec<String>,
     /// The details that we have removed, and when. What the device wrote before that is not stored
     /// here.
     removed: Vec<(String, Timestamp)>,
     /// Which of the grants in its state have not reached their holders, or whose end has not.
-    undelivered: Vec<UndeliveredLoan>,
+    undelivered: Vec<UndeliveredGrant>,
 }
 
 impl Coded for DeviceRow {}
 
 impl DeviceRow {
-    fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<Self>> {
+    fn find(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<Self>> {
         tx.get(&Key::device(id))
     }
 
     /// Loads all marked relationships, each with its row.
-    fn all(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Self)>> {
+    fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Self)>> {
         let mut devices = Vec::new();
         for (key, row) in tx.scan_all::<Self>(&Key::table(Table::Devices))? {
             let peer = Relationship::load(tx, key.relationship_id())?;
@@ -117,10 +117,10 @@ impl DeviceRow {
         Ok(devices)
     }
 
-    fn state(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<LinkState> {
+    fn link_state(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<LinkState> {
         // A restore on either side begins a new log.
-        let has_first_logs =
-            log::own(tx, peer)?.log == peer.my_log && log::theirs(tx, peer)?.log == peer.their_log;
+        let has_first_logs = log::load_own(tx, peer)?.log == peer.my_first_log
+            && log::load_peer(tx, peer)?.log == peer.their_first_log;
         Ok(match peer.state {
             PeerState::Pending => LinkState::Waiting,
             PeerState::Paired if has_first_logs && self.is_marked_there => LinkState::Linked,
@@ -130,30 +130,30 @@ impl DeviceRow {
     }
 
     /// Drops our last state, in case the peer has not fetched it yet.
-    fn withdraw(&mut self, tx: &mut Tx<'_>, peer: &Relationship) {
+    fn drop_sent_state(&mut self, tx: &mut Tx<'_>, peer: &Relationship) {
         if let Some((_, sequence)) = self.sent.take() {
-            log::drop_payload(tx, peer.id.scope(peer.my_log), sequence);
+            log::drop_payload(tx, peer.id.scope(peer.my_first_log), sequence);
         }
     }
 
     /// Notes the details that we have removed since the last look, and drops the device's values of
     /// them.
     fn follow_removals(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        let fields = state::details(tx)?
+        let fields = state::load_details(tx)?
             .into_iter()
             .map(|detail| detail.field)
             .collect();
-        let former_fields = std::mem::replace(&mut self.ours, fields);
-        if former_fields == self.ours {
+        let former_fields = std::mem::replace(&mut self.our_fields, fields);
+        if former_fields == self.our_fields {
             return Ok(());
         }
 
         for field in former_fields {
-            if self.ours.contains(&field) {
+            if self.our_fields.contains(&field) {
                 continue;
             }
 
-            if let Some((state, _)) = &mut self.theirs {
+            if let Some((state, _)) = &mut self.their_state {
                 state.details.retain(|detail| detail.field != field);
             }
             self.removed.retain(|(other, _)| *other != field);
@@ -172,13 +172,13 @@ impl DeviceRow {
         }
         self.requested
             .retain(|grant| state.loans.iter().any(|listed| listed.grant == *grant));
-        self.theirs = Some((state, now));
+        self.their_state = Some((state, now));
     }
 
     /// Saves a row that has lost values, which then go from the store's old bytes too.
     fn save_shredding(&self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         tx.put(&Key::device(id), self);
-        Job::reseal(tx, Key::device(id).bucket())
+        Job::schedule_reseal(tx, Key::device(id).bucket())
     }
 }
 
@@ -188,24 +188,24 @@ pub fn state_sent_in(
     peer: &Relationship,
     entry: (LogId, u64),
 ) -> StoreResult<Option<bool>> {
-    let Some(row) = DeviceRow::of(tx, peer.id)? else {
+    let Some(row) = DeviceRow::find(tx, peer.id)? else {
         return Ok(None);
     };
-    let sent_in = row.sent.map(|(_, sequence)| (peer.my_log, sequence));
+    let sent_in = row.sent.map(|(_, sequence)| (peer.my_first_log, sequence));
     if sent_in != Some(entry) {
         return Ok(None);
     }
-    Ok(Some(row.state(tx, peer)? == LinkState::Linked))
+    Ok(Some(row.link_state(tx, peer)? == LinkState::Linked))
 }
 
 /// Handles our own end of a relationship. A device's grants stay listed, since its owner may have
 /// lost it.
-pub(crate) fn blocked_here(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    let Some(mut row) = DeviceRow::of(tx, peer.id)? else {
+pub(crate) fn handle_closed_by_us(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let Some(mut row) = DeviceRow::find(tx, peer.id)? else {
         return Ok(());
     };
-    row.withdraw(tx, peer);
-    if let Some((state, _)) = &mut row.theirs {
+    row.drop_sent_state(tx, peer);
+    if let Some((state, _)) = &mut row.their_state {
         state.details.clear();
     }
     row.is_blocked_here = true;
@@ -214,12 +214,12 @@ pub(crate) fn blocked_here(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<
 
 /// Handles the peer's end of a relationship. This may be the lost device, so it retains nothing of
 /// the other.
-pub(crate) fn blocked_there(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    let Some(mut row) = DeviceRow::of(tx, peer.id)? else {
+pub(crate) fn handle_closed_by_peer(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let Some(mut row) = DeviceRow::find(tx, peer.id)? else {
         return Ok(());
     };
-    row.withdraw(tx, peer);
-    row.theirs = None;
+    row.drop_sent_state(tx, peer);
+    row.their_state = None;
     row.requested = Vec::new();
     row.save_shredding(tx, peer.id)
 }
@@ -232,15 +232,15 @@ impl WithinLimits for DeviceEntry {
 
 impl EntryHandler for DeviceEntry {
     type Row = ();
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-device-marked", &[]),
         ("log-device-state", &[]),
         ("log-device-take-back", &[]),
     ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        let Some(row) = DeviceRow::of(tx, peer.id)? else {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
+        let Some(row) = DeviceRow::find(tx, peer.id)? else {
             return Ok(None);
         };
         let needed = if *self == Self::Marked {
@@ -248,7 +248,7 @@ impl EntryHandler for DeviceEntry {
         } else {
             LinkState::Linked
         };
-        Ok((row.state(tx, peer)? == needed).then_some(()))
+        Ok((row.link_state(tx, peer)? == needed).then_some(()))
     }
 
     fn apply(
@@ -257,16 +257,16 @@ impl EntryHandler for DeviceEntry {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let mut row = DeviceRow::of(tx, peer.id)?.unwrap_or_default();
+        let mut row = DeviceRow::find(tx, peer.id)?.unwrap_or_default();
         match (entry.body(), entry.payload()) {
-            (Self::TakeBack { grant }, _) => return take_back_for_device(tx, *grant),
+            (Self::TakeBack { grant }, _) => return revoke_for_device(tx, *grant),
             (Self::State, None) => return Ok(()),
             (Self::State, Some(payload)) => {
                 let state = DeviceState::decode(payload)
                     .ok()
                     .filter(DeviceState::is_within_limits);
                 let state = state.ok_or(Misbehaviour::Malformed)?;
-                let UndeliveredLoans(undelivered) = entry.extras().get().unwrap_or_default();
+                let UndeliveredGrants(undelivered) = entry.extras().get().unwrap_or_default();
                 row.set_their_state(state, tx.wall());
                 row.undelivered = undelivered;
                 row.save_shredding(tx, peer.id)?;
@@ -277,11 +277,11 @@ impl EntryHandler for DeviceEntry {
             }
         }
 
-        watch_event::of_peer(tx, peer, "device");
+        watch_event::emit_for_peer(tx, peer, "device");
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(match self {
             Self::Marked => "log-device-marked",
             Self::State => "log-device-state",
@@ -291,18 +291,18 @@ impl EntryHandler for DeviceEntry {
 }
 
 /// Revokes a grant as if our person had asked here. One that has ended meanwhile is left as it is.
-fn take_back_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
-    let Some((holder, mut grant)) = state::lent(tx)?
+fn revoke_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
+    let Some((holder, mut grant)) = state::active_grants(tx)?
         .into_iter()
         .find(|(_, grant)| grant.id == id)
     else {
         return Ok(());
     };
 
-    let indexes = grant.live_selectors();
-    take_back(tx, &holder, &mut grant, &indexes)?;
+    let indexes = grant.live_indexes();
+    revoke(tx, &holder, &mut grant, &indexes)?;
     let indexes = indexes.into_iter().map(usize::from).collect();
-    grant_history::of_selectors(tx, &holder, "revoked", &grant, &indexes, tx.wall());
+    grant_history::emit_for_selectors(tx, &holder, "revoked", &grant, &indexes, tx.wall());
     tx.note(Note::Ended(holder.id));
     Ok(())
 }

@@ -1,8 +1,8 @@
 //! A company's offers: standing ones for boards and followers, and quotes for single wishes
 //! (`docs/PROTOCOL.md` §24).
 //!
-//! The node does all HTTP. It asks [`Postings`] what to post and answers with [`Posted`], and it
-//! reads the boxes of [`ChoiceBoxes`] and passes what they hold to
+//! The node does all HTTP. It asks [`ListPostings`] what to post and answers with
+//! [`RecordPostResult`], and it reads the boxes of [`ListChoiceBoxes`] and passes what they hold to
 //! [`crate::step::command::TakeChoice`]. The wishes of boards stay in its memory. The cases that
 //! both sides store, a wish at a company and a following, are here too.
 
@@ -11,27 +11,32 @@ mod entries;
 mod following;
 mod own;
 mod peer_wish;
-mod personal;
+mod personal_data;
 mod posting;
 mod quoting;
 mod standing;
 
 pub(crate) use choosing::open_choice;
-pub use entries::{Chosen, Followed, Offered, Told, WishEnded, Wished, Withdrawn};
-pub use following::{CountFollowers, Followers, Following};
-pub(crate) use following::{catch_up, tell_followers};
-use own::{Audience, OwnOffer, Shop};
+pub use entries::{Chosen, Followed, Offered, WishEnded, WishPayload, Wished, Withdrawn};
+pub use following::{CountFollowers, FollowerCounts, Following};
+pub(crate) use following::{catch_up, sync_followers_step};
+use own::{Audience, OwnOffer, SellerRow};
 pub use own::{Ending, STANDING_MAX, Target};
 pub use peer_wish::PeerWish;
-pub(crate) use personal::{Personal, ended_by_erasure};
-pub use posting::{ChoiceBoxes, PostAgain, Posted, Posting, Postings, PostingsOf, SELLING_SHARD};
-pub use quoting::{PeerWishView, PeerWishes, QuoteBoard, QuotePeer, QuotesFor, ShowPeerWish};
+pub(crate) use personal_data::{PersonalItem, end_erased};
+pub use posting::{
+    ListChoiceBoxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult,
+    SELLING_SHARD,
+};
+pub use quoting::{
+    ListPeerWishes, ListQuotesFor, PeerWishView, QuoteBoard, QuotePeer, ShowPeerWish,
+};
 pub(crate) use standing::SHARED;
 
 use crate::{
     model::{
         id::RelationshipId,
-        market::{IntentId, MarketUrl, OfferId},
+        market::{MarketUrl, OfferId, WishId},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -51,13 +56,13 @@ const CHOSEN_SHOWN_MAX: usize = 1_000;
 
 /// An offer as its seller sees it.
 #[derive(Clone, Debug)]
-pub struct OwnView {
+pub struct OwnOfferView {
     /// Our own id for it.
     pub id: OfferId,
     /// What is offered.
     pub offer: Offer,
     /// The wish that it answers, if it is a quote.
-    pub wish: Option<IntentId>,
+    pub wish: Option<WishId>,
     /// The customer whose wish that is.
     pub peer: Option<String>,
     /// The relationship with that customer.
@@ -86,7 +91,7 @@ pub struct ChosenBy {
     pub at: Timestamp,
 }
 
-fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
+fn to_view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnOfferView> {
     let mut chosen_by = Vec::new();
     for (person, at) in own.chosen_by(tx, CHOSEN_SHOWN_MAX)? {
         if let Some(peer) = Relationship::find(tx, person)? {
@@ -110,14 +115,14 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     };
 
     let is_delivered = match &peer {
-        Some(peer) => following::has_all(tx, peer)?,
+        Some(peer) => following::has_acknowledged_all(tx, peer)?,
         None => false,
     };
     let markets = posted_by_market(&own);
     let (person, peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
     let ended = own.ending(tx.wall());
     let takes_terms = matches!(own.audience, Audience::Peer { terms: Some(_), .. });
-    Ok(OwnView {
+    Ok(OwnOfferView {
         id: own.id,
         ended,
         takes_terms,
@@ -131,14 +136,18 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     })
 }
 
-fn to_views(tx: &Tx<'_>, offers: Vec<OwnOffer>) -> StoreResult<Vec<OwnView>> {
-    offers.into_iter().map(|own| view(tx, own)).collect()
+fn to_views(tx: &Tx<'_>, offers: Vec<OwnOffer>) -> StoreResult<Vec<OwnOfferView>> {
+    offers.into_iter().map(|own| to_view(tx, own)).collect()
 }
 
 /// The markets that an offer's post is for, each with whether all its postings there are done.
 fn posted_by_market(own: &OwnOffer) -> Vec<(MarketUrl, bool)> {
     let mut markets: Vec<(MarketUrl, bool)> = Vec::new();
-    for destination in own.outgoing.iter().flat_map(|outgoing| &outgoing.places) {
+    for destination in own
+        .outgoing
+        .iter()
+        .flat_map(|outgoing| &outgoing.destinations)
+    {
         match markets
             .iter_mut()
             .find(|(market, _)| *market == destination.market)
@@ -156,18 +165,18 @@ fn posted_by_market(own: &OwnOffer) -> Vec<(MarketUrl, bool)> {
 /// Here and for quotes the engine sets `issued`, and fills empty `terms` with the predefined sets
 /// that the company accepts.
 #[derive(Debug)]
-pub struct Publish(pub Offer);
+pub struct PublishOffer(pub Offer);
 
-impl Task for Publish {
-    type Output = OwnView;
+impl Task for PublishOffer {
+    type Output = OwnOfferView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
         if self.0.areas.is_empty() {
             return Err(Refusal::OfferWithoutArea {}.into());
         }
 
-        let mut own = OwnOffer::new(tx, self.0, Audience::Everybody, Timestamp::default())?;
-        let standing = OwnOffer::standing(tx)?;
+        let mut own = OwnOffer::create(tx, self.0, Audience::Everybody, Timestamp::default())?;
+        let standing = OwnOffer::load_standing(tx)?;
         let is_full = standing.len() >= STANDING_MAX;
         let former = standing
             .into_iter()
@@ -180,8 +189,8 @@ impl Task for Publish {
         }
 
         posting::sign_standing(tx, &mut own)?;
-        standing::put_up(tx, &own, former)?;
-        Ok(view(tx, own)?)
+        standing::publish(tx, &own, former)?;
+        Ok(to_view(tx, own)?)
     }
 }
 
@@ -190,7 +199,7 @@ impl Task for Publish {
 fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
     own.ended = Some(Ending::Withdrawn);
     match own.audience {
-        Audience::Everybody => return Ok(standing::take_down(tx, own, Ending::Withdrawn, None)?),
+        Audience::Everybody => return Ok(standing::retire(tx, own, Ending::Withdrawn, None)?),
         Audience::Stranger { .. } => own.outgoing = None,
         Audience::Peer {
             relationship, wish, ..
@@ -210,43 +219,43 @@ fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
 
 /// Withdraws the offer or quote whose id begins like this. Withdrawing it again changes nothing.
 #[derive(Debug)]
-pub struct Withdraw(pub String);
+pub struct WithdrawOffer(pub String);
 
-impl Task for Withdraw {
-    type Output = OwnView;
+impl Task for WithdrawOffer {
+    type Output = OwnOfferView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
-        let own = OwnOffer::named(tx, &self.0)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
+        let own = OwnOffer::find_by_prefix(tx, &self.0)?;
         let own = if own.ending(tx.wall()).is_none() {
             withdraw(tx, own)?
         } else {
             own
         };
-        Ok(view(tx, own)?)
+        Ok(to_view(tx, own)?)
     }
 }
 
 /// Shows the offer or quote whose id begins like this.
 #[derive(Debug)]
-pub struct Show(pub String);
+pub struct ShowOffer(pub String);
 
-impl Task for Show {
-    type Output = OwnView;
+impl Task for ShowOffer {
+    type Output = OwnOfferView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
-        Ok(view(tx, OwnOffer::named(tx, &self.0)?)?)
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
+        Ok(to_view(tx, OwnOffer::find_by_prefix(tx, &self.0)?)?)
     }
 }
 
 /// Lists offers and quotes, newest first. One that has ended is retained for a week, or for a year
 /// if it was chosen.
 #[derive(Debug)]
-pub struct List(pub Page);
+pub struct ListOffers(pub Page);
 
-impl Task for List {
-    type Output = Listing<OwnView>;
+impl Task for ListOffers {
+    type Output = Listing<OwnOfferView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<OwnView>> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<OwnOfferView>> {
         let Self(page) = self;
         let after = page
             .after
@@ -256,7 +265,7 @@ impl Task for List {
         let newest = OwnOffer::issued_before(tx, after, page.limit.saturating_add(1))?;
 
         let cursor_of = |own: &OwnOffer| own.offer.issued.as_millis().to_string();
-        let Listing { items, next } = page.cut(newest.into_iter(), cursor_of);
+        let Listing { items, next } = page.collect(newest.into_iter(), cursor_of);
         Ok(Listing {
             items: to_views(tx, items)?,
             next,
@@ -266,18 +275,18 @@ impl Task for List {
 
 /// Lists the standing offers that can be chosen, oldest first. There are at most [`STANDING_MAX`].
 #[derive(Debug)]
-pub struct Standing;
+pub struct ListStandingOffers;
 
-impl Task for Standing {
-    type Output = Vec<OwnView>;
+impl Task for ListStandingOffers {
+    type Output = Vec<OwnOfferView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OwnView>> {
-        Ok(to_views(tx, OwnOffer::standing(tx)?)?)
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OwnOfferView>> {
+        Ok(to_views(tx, OwnOffer::load_standing(tx)?)?)
     }
 }
 
 /// Does what is due for an offer: its end, or its removal.
-pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
+pub(crate) fn handle_deadline(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
     let Some(mut own) = OwnOffer::find(tx, id)? else {
         return Ok(());
     };
@@ -286,20 +295,20 @@ pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
     if expired_post.is_some() {
         own.save(tx);
     }
-    if own.offer.until <= tx.wall() && Shop::of(tx)?.standing.contains(&id) {
-        Shop::change(tx, |shop| shop.standing.retain(|other| *other != id))?;
-        following::plan(tx);
+    if own.offer.until <= tx.wall() && SellerRow::load_or_default(tx)?.standing.contains(&id) {
+        SellerRow::update(tx, |shop| shop.standing.retain(|other| *other != id))?;
+        following::schedule_follower_sync(tx);
     }
-    own.remove_in_time(tx)
+    own.remove_when_due(tx)
 }
 
 /// Drops the wishes and the following of a relationship that is closed.
-pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    terms::promised::forget(tx, peer.id)?;
-    for wish in PeerWish::open_with(tx, peer.id)? {
+pub(crate) fn handle_closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    terms::promised::delete(tx, peer.id)?;
+    for wish in PeerWish::load_open_with(tx, peer.id)? {
         wish.remove(tx)?;
     }
-    for following in Following::open_with(tx, peer.id)? {
+    for following in Following::load_open_with(tx, peer.id)? {
         following.remove(tx)?;
     }
     Ok(())

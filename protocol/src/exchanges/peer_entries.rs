@@ -7,7 +7,7 @@ use crate::{
         capabilities,
         case::Case,
         domain,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
         watch_event,
@@ -15,7 +15,7 @@ use crate::{
     sharing::{
         grant::{Ended, Grant},
         holding::drop_all,
-        revocation::take_back,
+        revocation::revoke,
         suspended,
     },
     step::{
@@ -29,14 +29,14 @@ use crate::{
 
 impl EntryHandler for Paired {
     type Row = ();
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-paired", &["name"]),
         ("log-paired-by-code", &["name"]),
         ("log-paired-by-offer", &["name"]),
     ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -47,17 +47,17 @@ impl EntryHandler for Paired {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         peer.confirmed_there = true;
-        peer.describe(entry.body().profile.clone(), entry.extras(), tx.wall());
+        peer.set_their_profile(entry.body().profile.clone(), entry.extras(), tx.wall());
         peer.their_live = entry.extras().get();
-        domain::plan_check(tx, peer)?;
-        capabilities::heard(tx, peer.id, entry.extras().get().unwrap_or_default())?;
+        domain::schedule_check(tx, peer)?;
+        capabilities::set_peer_capabilities(tx, peer.id, entry.extras().get().unwrap_or_default())?;
         peer.save(tx);
-        tx.note(Note::Confirmed(peer.id));
+        tx.note(Note::PairingConfirmed(peer.id));
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        let id = match Arrival::of(names.tx, names.peer.id)? {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        let id = match Arrival::load_or_default(names.tx, names.peer.id)? {
             Arrival {
                 by_code: Some(_), ..
             } => "log-paired-by-code",
@@ -72,10 +72,10 @@ impl EntryHandler for Paired {
 
 impl EntryHandler for Profile {
     type Row = ();
-    const LINES: Lines = &[("log-profile", &["name"])];
+    const LINES: LogMessages = &[("log-profile", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -85,25 +85,25 @@ impl EntryHandler for Profile {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        peer.describe(entry.body().clone(), entry.extras(), tx.wall());
-        domain::plan_check(tx, peer)?;
+        peer.set_their_profile(entry.body().clone(), entry.extras(), tx.wall());
+        domain::schedule_check(tx, peer)?;
         peer.learn_live_key(entry.extras().get());
-        tx.note(Note::Described(peer.id));
+        tx.note(Note::ProfileReceived(peer.id));
         peer.save(tx);
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new("log-profile").fact("name", &self.name))
     }
 }
 
 impl EntryHandler for Closed {
     type Row = ();
-    const LINES: Lines = &[("log-closed", &[])];
+    const LINES: LogMessages = &[("log-closed", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -113,55 +113,59 @@ impl EntryHandler for Closed {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        closed_there(tx, peer, entry.at())
+        handle_closed_by_peer(tx, peer, entry.at())
     }
 }
 
 /// Handles the peer's end of the relationship: drops what we hold from it, and revokes what we lent
 /// to it.
-fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp) -> StepResult<()> {
+fn handle_closed_by_peer(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    at: Timestamp,
+) -> StepResult<()> {
     if relationship.state == PeerState::Pending {
         relationship.erase(tx)?;
         return Ok(());
     }
 
     let was_closed = relationship.state == PeerState::Closed;
-    let next_sequence_before = log::own(tx, relationship)?.next;
-    for mut grant in Grant::with(tx, relationship.id)? {
+    let next_sequence_before = log::load_own(tx, relationship)?.next_sequence;
+    for mut grant in Grant::load_all_with(tx, relationship.id)? {
         match grant.direction {
             Direction::Held if grant.ended.is_none() => {
                 let ended = Ended::Revoked { at };
-                drop_all(tx, relationship, &mut grant, ended, Announce::Tell)?;
+                drop_all(tx, relationship, &mut grant, ended, Announce::Notify)?;
             }
             Direction::Held => {}
             Direction::Given => {
-                let indexes = grant.live_selectors();
-                if grant.can_be_taken_back() {
-                    take_back(tx, relationship, &mut grant, &indexes)?;
+                let indexes = grant.live_indexes();
+                if grant.is_revocable() {
+                    revoke(tx, relationship, &mut grant, &indexes)?;
                 }
                 // `Closed` confirms nothing, but the holder's `Purged` may have come before it.
-                grant.purged(tx, &[]);
+                grant.mark_purged(tx, &[]);
             }
         }
     }
 
-    suspended::forget(tx, relationship.id)?;
+    suspended::delete_all(tx, relationship.id)?;
     relationship.state = PeerState::Closed;
     relationship.save(tx);
-    crate::exchanges::rights::parcel::release(tx, relationship)?;
-    crate::exchanges::wishes::closed(tx, relationship)?;
-    crate::exchanges::threads::recall(tx, relationship)?;
+    crate::exchanges::rights::parcel::send_withheld_parts(tx, relationship)?;
+    crate::exchanges::wishes::handle_closed(tx, relationship)?;
+    crate::exchanges::threads::withdraw_waiting(tx, relationship)?;
     if !was_closed {
-        crate::exchanges::devices::blocked_there(tx, relationship)?;
+        crate::exchanges::devices::handle_closed_by_peer(tx, relationship)?;
     }
 
     // The post of an end is not limited by the peer's share, so repeating `Closed` must not cause
     // another.
-    if !was_closed || log::own(tx, relationship)?.next > next_sequence_before {
+    if !was_closed || log::load_own(tx, relationship)?.next_sequence > next_sequence_before {
         tx.note(Note::Ended(relationship.id));
     }
     if !was_closed {
-        watch_event::of_peer(tx, relationship, "closed");
+        watch_event::emit_for_peer(tx, relationship, "closed");
     }
     Ok(())
 }

@@ -28,14 +28,14 @@ use crate::{
     },
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogMessages},
         incarnation, log,
         relationship::{
-            KeySet, PeerRef, Rekey, RekeyStage, Relationship, ReservedKeys, Side,
-            terms_since_pairing,
+            KeySet, PeerRef, RekeyStage, RekeyState, Relationship, ReservedKeys, Side,
+            periods_since_pairing,
         },
     },
-    sharing::{field_keys::next_epoch, grant::Grant},
+    sharing::{field_keys::rotate_keys, grant::Grant},
     step::{
         command::PeerState,
         secret::StoredKey,
@@ -50,13 +50,13 @@ use crate::{
 };
 
 /// How often a session checks whether a rotation is due.
-pub(crate) const LOOK_EVERY: Duration = Duration::from_secs(3_600);
+pub(crate) const CHECK_INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// Whether the new keys are in use on our side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Progress {
-    UnderWay,
-    TakenUp,
+    InProgress,
+    Complete,
 }
 
 /// Starts a rotation if we are the inviter, none is running, and the last was thirty days ago.
@@ -70,17 +70,17 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     }
 
     let secret = XWingSecret::generate(tx.rng);
-    let generation = relationship.speaks + 1;
+    let generation = relationship.hello_generation + 1;
     let route = RouteId::random(tx.rng);
     let step = RekeyStep::Start {
         public: secret.public().to_vec(),
         route,
     };
-    let transcript = say(tx, relationship, generation, step)?;
-    relationship.rekey = Some(Rekey {
+    let transcript = send_step(tx, relationship, generation, step)?;
+    relationship.rekey = Some(RekeyState {
         generation,
         my_route: route,
-        said: transcript,
+        transcript,
         stage: RekeyStage::Started {
             secret: StoredKey::from_bytes(&secret.to_bytes()),
         },
@@ -90,7 +90,7 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
 }
 
 /// Appends a step to our log, and returns its bytes for the transcript.
-fn say(
+fn send_step(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     generation: u32,
@@ -105,7 +105,7 @@ fn say(
 ///
 /// # Errors
 /// `StepError::Misbehaved` if it is not the step that comes next.
-pub(crate) fn received(
+pub(crate) fn handle_step(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     body: &body::Rekey,
@@ -114,10 +114,10 @@ pub(crate) fn received(
     let from_inviter = relationship.side == Side::Scanner;
     match (&body.step, relationship.rekey.take(), from_inviter) {
         (RekeyStep::Start { public, route }, None, true)
-            if body.generation == relationship.speaks + 1 =>
+            if body.generation == relationship.hello_generation + 1 =>
         {
             handle_start(tx, relationship, body.generation, public, *route, bytes)?;
-            Ok(Progress::UnderWay)
+            Ok(Progress::InProgress)
         }
         (
             RekeyStep::Reply {
@@ -128,24 +128,24 @@ pub(crate) fn received(
             Some(rekey),
             false,
         ) if body.generation == rekey.generation => {
-            finish(tx, relationship, rekey, ciphertext, public, *route, &bytes)?;
-            Ok(Progress::UnderWay)
+            send_finish(tx, relationship, rekey, ciphertext, public, *route, &bytes)?;
+            Ok(Progress::InProgress)
         }
         (RekeyStep::Finish { ciphertext }, Some(rekey), true)
             if body.generation == rekey.generation =>
         {
-            done(tx, relationship, rekey, ciphertext, &bytes)?;
-            Ok(Progress::TakenUp)
+            send_done(tx, relationship, rekey, ciphertext, &bytes)?;
+            Ok(Progress::Complete)
         }
         (RekeyStep::Done, Some(rekey), false) if body.generation == rekey.generation => {
             let RekeyStage::Finished { their_chain } = rekey.stage else {
                 return Err(Misbehaviour::NotAllowed.into());
             };
-            log::change_their_chain(tx, relationship, their_chain)?;
-            relationship.speaks = rekey.generation;
+            log::change_peer_chain(tx, relationship, their_chain)?;
+            relationship.hello_generation = rekey.generation;
             relationship.rekeyed_at = tx.wall();
             relationship.save(tx);
-            Ok(Progress::TakenUp)
+            Ok(Progress::Complete)
         }
         _ => Err(Misbehaviour::NotAllowed.into()),
     }
@@ -162,15 +162,15 @@ fn handle_start(
 ) -> StepResult<()> {
     if !is_early(tx, relationship, generation) {
         let routes = (RouteId::random(tx.rng), their_route);
-        return reply(tx, relationship, generation, public, routes, transcript);
+        return send_reply(tx, relationship, generation, public, routes, transcript);
     }
 
     // The key is checked now, while a bad one can still be blamed on its sender.
     encapsulate(tx, public)?;
-    relationship.rekey = Some(Rekey {
+    relationship.rekey = Some(RekeyState {
         generation,
         my_route: RouteId::random(tx.rng),
-        said: transcript,
+        transcript,
         stage: RekeyStage::Early {
             public: public.to_vec(),
             their_route,
@@ -183,7 +183,7 @@ fn handle_start(
 /// Whether this rotation exceeds the limit: one per thirty days since the pairing, plus an
 /// allowance for clock jumps.
 fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
-    u128::from(generation) > terms_since_pairing(tx, relationship) + u128::from(REKEYS_AHEAD_MAX)
+    u128::from(generation) > periods_since_pairing(tx, relationship) + u128::from(REKEYS_AHEAD_MAX)
 }
 
 /// Answers a `Start` that came too early, once the limit allows it.
@@ -197,10 +197,10 @@ pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
         return Ok(());
     }
 
-    if let Some(Rekey {
+    if let Some(RekeyState {
         generation,
         my_route,
-        said: transcript,
+        transcript,
         stage: RekeyStage::Early {
             public,
             their_route,
@@ -208,7 +208,7 @@ pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     }) = relationship.rekey.take()
     {
         let routes = (my_route, their_route);
-        reply(tx, relationship, generation, &public, routes, transcript)?;
+        send_reply(tx, relationship, generation, &public, routes, transcript)?;
     }
     Ok(())
 }
@@ -228,7 +228,7 @@ fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> StepResult<SecretKey> {
 }
 
 /// The scanner sends `Reply`, with a secret for the inviter's key and a key of its own.
-fn reply(
+fn send_reply(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     generation: u32,
@@ -243,14 +243,18 @@ fn reply(
         public: secret.public().to_vec(),
         route: my_route,
     };
-    let transcript = [received_bytes, say(tx, relationship, generation, step)?].concat();
-    relationship.rekey = Some(Rekey {
+    let transcript = [
+        received_bytes,
+        send_step(tx, relationship, generation, step)?,
+    ]
+    .concat();
+    relationship.rekey = Some(RekeyState {
         generation,
         my_route,
-        said: transcript,
+        transcript,
         stage: RekeyStage::Replied {
             secret: StoredKey::from_bytes(&secret.to_bytes()),
-            for_inviter: StoredKey::keep(&for_inviter),
+            for_inviter: StoredKey::from_key(&for_inviter),
             their_route,
         },
     });
@@ -259,10 +263,10 @@ fn reply(
 }
 
 /// The inviter answers `Reply`: it has both secrets, and its log continues in the new chain.
-fn finish(
+fn send_finish(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
-    rekey: Rekey,
+    rekey: RekeyState,
     ciphertext: &[u8],
     public: &[u8],
     their_route: RouteId,
@@ -275,10 +279,10 @@ fn finish(
     let for_inviter = decapsulate(secret, ciphertext)?;
     let (ciphertext, for_scanner) = encapsulate(tx, public)?;
     let step = RekeyStep::Finish { ciphertext };
-    let finish = say(tx, relationship, rekey.generation, step)?;
-    let transcript = [rekey.said.as_slice(), received_bytes, &finish].concat();
+    let finish = send_step(tx, relationship, rekey.generation, step)?;
+    let transcript = [rekey.transcript.as_slice(), received_bytes, &finish].concat();
 
-    let keys = take_up(
+    let keys = install_generation(
         tx,
         relationship,
         rekey.generation,
@@ -289,10 +293,10 @@ fn finish(
     )?;
     log::change_own_chain(tx, relationship, keys.mine)?;
 
-    relationship.rekey = Some(Rekey {
+    relationship.rekey = Some(RekeyState {
         generation: rekey.generation,
         my_route: rekey.my_route,
-        said: Vec::new(),
+        transcript: Vec::new(),
         stage: RekeyStage::Finished {
             their_chain: keys.theirs,
         },
@@ -302,10 +306,10 @@ fn finish(
 }
 
 /// The scanner answers `Finish`: both logs continue in the new chains.
-fn done(
+fn send_done(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
-    rekey: Rekey,
+    rekey: RekeyState,
     ciphertext: &[u8],
     received_bytes: &[u8],
 ) -> StepResult<()> {
@@ -319,9 +323,9 @@ fn done(
     };
 
     let for_scanner = decapsulate(secret, ciphertext)?;
-    let transcript = [rekey.said.as_slice(), received_bytes].concat();
+    let transcript = [rekey.transcript.as_slice(), received_bytes].concat();
     let routes = (rekey.my_route, *their_route);
-    let keys = take_up(
+    let keys = install_generation(
         tx,
         relationship,
         rekey.generation,
@@ -331,11 +335,11 @@ fn done(
         &transcript,
     )?;
 
-    log::change_their_chain(tx, relationship, keys.theirs)?;
-    say(tx, relationship, rekey.generation, RekeyStep::Done)?;
+    log::change_peer_chain(tx, relationship, keys.theirs)?;
+    send_step(tx, relationship, rekey.generation, RekeyStep::Done)?;
     log::change_own_chain(tx, relationship, keys.mine)?;
 
-    relationship.speaks = rekey.generation;
+    relationship.hello_generation = rekey.generation;
     relationship.rekeyed_at = tx.wall();
     relationship.save(tx);
     Ok(())
@@ -349,7 +353,7 @@ struct NewChains {
 
 /// Derives the keys of the new generation. They are stored beside the old ones until a session has
 /// confirmed them.
-fn take_up(
+fn install_generation(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     generation: u32,
@@ -358,35 +362,35 @@ fn take_up(
     for_scanner: SecretKey,
     transcript: &[u8],
 ) -> StoreResult<NewChains> {
-    incarnation::keep_first_routes(tx, relationship)?;
+    incarnation::store_first_routes(tx, relationship)?;
     let next = RelationshipSecret::next(
         &relationship.rekey_key.key(),
         for_inviter,
         for_scanner,
         transcript,
     );
-    let keys = next.schedule();
+    let keys = next.into_key_schedule();
     let role = relationship.side.role();
 
     // Both sides use the previous generation by now. A session can outlive many rotations, so older
     // keys are dropped here too.
-    incarnation::forget_routes(tx, relationship, relationship.speaks)?;
+    incarnation::delete_old_routes(tx, relationship, relationship.hello_generation)?;
     relationship
         .key_sets
-        .retain(|set| set.generation >= relationship.speaks);
+        .retain(|set| set.generation >= relationship.hello_generation);
     relationship.key_sets.push(KeySet {
         generation,
         my_route,
         their_route,
-        psk: StoredKey::keep(&keys.session_psk),
+        psk: StoredKey::from_key(&keys.session_psk),
     });
 
-    relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
-    relationship.former_forward = relationship
+    relationship.rekey_key = StoredKey::from_key(&keys.rekey_key);
+    relationship.former_forward_key = relationship
         .reserved_keys
-        .replace(ReservedKeys::of(&keys))
+        .replace(ReservedKeys::from_schedule(&keys))
         .map(|old| old.forward);
-    relationship.change_hint_key(tx, StoredKey::keep(&keys.hint_key));
+    relationship.change_hint_key(tx, StoredKey::from_key(&keys.hint_key));
     tx.put(&Key::route(my_route), &PeerRef(relationship.id));
 
     Ok(NewChains {
@@ -397,7 +401,7 @@ fn take_up(
 
 /// Drops older keys once the peer has sealed a message under this generation. Answering a hello is
 /// not proof enough: a peer answers two generations, and may not have switched to the newer one.
-pub(crate) fn proved(
+pub(crate) fn drop_older_generations(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     generation: u32,
@@ -410,26 +414,26 @@ pub(crate) fn proved(
         return Ok(());
     }
 
-    incarnation::forget_routes(tx, relationship, generation)?;
+    incarnation::delete_old_routes(tx, relationship, generation)?;
     relationship
         .key_sets
         .retain(|set| set.generation >= generation);
-    relationship.speaks = relationship.speaks.max(generation);
-    relationship.former_forward = None;
-    relationship.forget_former_hint_key(tx);
+    relationship.hello_generation = relationship.hello_generation.max(generation);
+    relationship.former_forward_key = None;
+    relationship.delete_former_hint_key(tx);
     relationship.save(tx);
     Ok(())
 }
 
 /// Starts the next epoch of each of our following grants, with fresh random keys sent in one entry
 /// per grant.
-pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
-    for mut grant in Grant::open_with(tx, relationship.id)? {
-        let is_following = grant.mode.follows() && grant.is_lending(tx.wall());
+pub(crate) fn rotate_field_keys(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
+    for mut grant in Grant::load_open_with(tx, relationship.id)? {
+        let is_following = grant.mode.delivers_updates() && grant.is_lending(tx.wall());
         if !is_following {
             continue;
         }
-        next_epoch(tx, relationship, &mut grant)?;
+        rotate_keys(tx, relationship, &mut grant)?;
         grant.save(tx);
     }
     Ok(())
@@ -437,7 +441,7 @@ pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> StepR
 
 impl EntryHandler for body::Rekey {
     type Row = ();
-    const LINES: Lines = &[("log-rekey", &[])];
+    const LINES: LogMessages = &[("log-rekey", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn after_end(&self) -> AfterEnd {
@@ -450,7 +454,7 @@ impl EntryHandler for body::Rekey {
         }
     }
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -460,11 +464,11 @@ impl EntryHandler for body::Rekey {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let progress = received(tx, peer, entry.body())?;
+        let progress = handle_step(tx, peer, entry.body())?;
         // The peer may send hints under the new keys as soon as it has our answer.
         tx.note(Note::Rekeyed(peer.id));
-        if progress == Progress::TakenUp && peer.state == PeerState::Paired {
-            next_epochs(tx, peer)?;
+        if progress == Progress::Complete && peer.state == PeerState::Paired {
+            rotate_field_keys(tx, peer)?;
         }
         Ok(())
     }
@@ -488,14 +492,15 @@ mod tests {
         let start = peer.step(|tx, mut relationship| {
             relationship.rekeyed_at = Timestamp::from_millis(0);
             start_if_due(tx, &mut relationship).unwrap();
-            log::own(tx, &relationship).unwrap().next - 1
+            log::load_own(tx, &relationship).unwrap().next_sequence - 1
         });
         peer.says_entry(&mut ours, start);
 
         let finish = peer.step(|tx, relationship| {
-            let (_, finish) = kinds::kept_body(tx, &relationship, relationship.my_log, start + 1)
-                .unwrap()
-                .unwrap();
+            let (_, finish) =
+                kinds::load_body(tx, &relationship, relationship.my_first_log, start + 1)
+                    .unwrap()
+                    .unwrap();
             finish
         });
         let Body::Rekey(body::Rekey {
@@ -508,8 +513,8 @@ mod tests {
 
         let keys = ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
-            let Some(Rekey {
-                said,
+            let Some(RekeyState {
+                transcript: said,
                 stage:
                     RekeyStage::Replied {
                         secret,
@@ -530,12 +535,12 @@ mod tests {
                 for_scanner,
                 &said,
             )
-            .schedule()
+            .into_key_schedule()
         });
         peer.says_entry(&mut ours, start + 1);
         let changed = ours.sees(|tx| Relationship::load(tx, id).unwrap());
-        assert_eq!(changed.speaks, 1);
-        assert!(changed.reserved_keys == Some(ReservedKeys::of(&keys)));
-        assert!(changed.speaking().psk == StoredKey::keep(&keys.session_psk));
+        assert_eq!(changed.hello_generation, 1);
+        assert!(changed.reserved_keys == Some(ReservedKeys::from_schedule(&keys)));
+        assert!(changed.hello_keys().psk == StoredKey::from_key(&keys.session_psk));
     }
 }

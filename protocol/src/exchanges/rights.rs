@@ -15,13 +15,15 @@ pub(crate) mod tasks;
 
 use std::time::Duration;
 
-pub use contents::{COMPANY_LOG, Contents, FORMER_VALUE, Item, LENT_COPY, Place};
-pub use entries::{Answered, Explanation, Requested, Right, Step, names};
+pub use contents::{COMPANY_LOG, Contents, FORMER_VALUE, Item, LENT_COPY, PartBinding};
+pub use entries::{Answered, Explanation, RequestStep, Requested, Right, path_covers};
 pub use parcel::{Fetch, Parcel, Part, Transfer};
-use rows::Slot;
+use rows::AuxiliaryRows;
 use serde::{Deserialize, Serialize};
-pub use tasks::{Arrived, List, ListWaiting, New, Reply, Show, View};
-pub(crate) use tasks::{needs_letters, view};
+pub use tasks::{
+    ListArrivedFields, ListRequests, ListWaiting, Reply, RequestView, SendRequest, ShowRequest,
+};
+pub(crate) use tasks::{needs_letters, to_view};
 
 pub use crate::{
     model::path::CONCLUDED,
@@ -29,17 +31,17 @@ pub use crate::{
 };
 use crate::{
     model::{
-        audit::Deed,
+        audit::AuditAction,
         codec::Coded,
         id::{LogId, RelationshipId, id},
-        limits::PROOF_KEPT,
+        limits::PROOF_RETENTION,
         refusal::Refusal,
         time::Timestamp,
     },
     peer::{
-        capabilities::unless_too_old,
-        case::{Case, Shelf},
-        entry_handler::{LogLine, Names},
+        capabilities::ignore_peer_too_old,
+        case::{Case, CaseTable},
+        entry_handler::{LogContext, LogLine},
         log,
         relationship::{Freeze, Relationship},
         watch_event,
@@ -51,20 +53,20 @@ use crate::{
         table::Key,
         tx::{StepResult, Tx},
     },
-    wire::{extras::Extras, kind::Draft, statement::Open},
+    wire::{extras::Extras, kind::Draft, statement::OpenCase},
 };
 
 /// The most requests of one peer that may be open at once.
 pub const OPEN_MAX: usize = 32;
 /// How long after a missed deadline the two sides of a closed relationship keep dialling each
 /// other.
-const PATIENCE: Duration = Duration::from_secs(90 * 86_400);
+const DIALLING_GRACE: Duration = Duration::from_secs(90 * 86_400);
 /// A seller has this many days to refund a purchase (Directive 2011/83, Article 13).
 const REFUND_DAYS: u64 = 14;
 /// Marks a request whose deadline was extended, in the statement after a restore.
 const EXTENDED: (u16, u32) = (0, 1);
 /// The command that lists requests, which refusals mention.
-const VERB: &str = "rights";
+const LIST_COMMAND: &str = "rights";
 
 id!(
     /// The id of a rights request.
@@ -76,7 +78,7 @@ pub struct Request {
     pub(crate) relationship: RelationshipId,
     /// The id that people see. It differs from the body's only if the peer chose one that was
     /// already in use here.
-    pub shown: RequestId,
+    pub shown_id: RequestId,
     /// Whether our side made the request.
     pub is_ours: bool,
     /// What was asked, with the receipt and the extension as far as this side knows them.
@@ -108,7 +110,7 @@ enum Alarm {
 
 /// Where a request stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum RequestState {
     /// The company has yet to answer, and is still in time.
     Waiting,
     /// The company has extended its deadline, and is still in time.
@@ -136,7 +138,7 @@ impl Request {
     fn new(peer: &Relationship, asker: Asker, body: Requested) -> Self {
         Self {
             relationship: peer.id,
-            shown: body.request,
+            shown_id: body.request,
             is_ours: asker == Asker::Us,
             body,
             extension: None,
@@ -160,15 +162,15 @@ impl Request {
         }
     }
 
-    fn state_at(&self, now: Timestamp) -> State {
+    fn state_at(&self, now: Timestamp) -> RequestState {
         match self.end.as_ref().map(|end| end.step) {
-            Some(Step::Partly) => State::Partly,
-            Some(Step::Refused) => State::Refused,
-            Some(Step::Withdrawn) => State::Withdrawn,
-            Some(_) => State::Answered,
-            None if now >= self.answer_due() => State::Overdue,
-            None if self.body.extended => State::Extended,
-            None => State::Waiting,
+            Some(RequestStep::Partly) => RequestState::Partly,
+            Some(RequestStep::Refused) => RequestState::Refused,
+            Some(RequestStep::Withdrawn) => RequestState::Withdrawn,
+            Some(_) => RequestState::Answered,
+            None if now >= self.answer_due() => RequestState::Overdue,
+            None if self.body.extended => RequestState::Extended,
+            None => RequestState::Waiting,
         }
     }
 
@@ -179,14 +181,14 @@ impl Request {
     }
 
     /// Records a step of either side.
-    pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> StoreResult<()> {
+    pub(crate) fn record_step(&mut self, tx: &mut Tx<'_>, step: Answered) -> StoreResult<()> {
         if !self.is_ours {
             self.note_own_answer(tx, step.step)?;
         }
 
         match step.step {
-            Step::Received => self.body.received = Some(step.at),
-            Step::Extended => {
+            RequestStep::Received => self.body.received = Some(step.at),
+            RequestStep::Extended => {
                 self.body.extended = true;
                 self.extension = Some(step);
             }
@@ -197,7 +199,7 @@ impl Request {
         }
 
         if let Some(until) = self.proof_until() {
-            Deadline::new(self.relationship, Self::TYPE).set(tx, until, self.body.request);
+            Deadline::new(self.relationship, Self::TYPE).schedule(tx, until, self.body.request);
             self.shred_working_data(tx)?;
         }
 
@@ -206,17 +208,19 @@ impl Request {
     }
 
     /// Updates a company's audit trail and downloads for a step of an incoming request.
-    fn note_own_answer(&self, tx: &mut Tx<'_>, step: Step) -> StoreResult<()> {
-        if self.body.right == Right::Erase && matches!(step, Step::Done | Step::Partly) {
-            downloads::erased(tx, self.relationship)?;
+    fn note_own_answer(&self, tx: &mut Tx<'_>, step: RequestStep) -> StoreResult<()> {
+        if self.body.right == Right::Erase
+            && matches!(step, RequestStep::Done | RequestStep::Partly)
+        {
+            downloads::mark_due_for_person(tx, self.relationship)?;
             // The erasure of one field must not wipe out who looked at the others.
             if self.body.paths.is_empty() {
                 audit::erase(tx, self.relationship)?;
             }
         }
 
-        if !matches!(step, Step::Received | Step::Withdrawn) {
-            audit::note_deed(tx, self.relationship, Deed::Answered);
+        if !matches!(step, RequestStep::Received | RequestStep::Withdrawn) {
+            audit::note_action(tx, self.relationship, AuditAction::Answered);
         }
         Ok(())
     }
@@ -225,14 +229,14 @@ impl Request {
     /// answer's parcel has arrived.
     fn shred_working_data(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.answer_key = None;
-        Slot::Corrections.shred(tx, self.key())?;
+        AuxiliaryRows::Corrections.shred(tx, self.key())?;
         let system_parts = Key::system_parts_of(self.relationship, self.body.request.into());
         systems::shred_parts(tx, &system_parts, |_| true)?;
 
         match Parcel::find(tx, self.relationship, self.body.request)? {
             Some(parcel) if self.body.right == Right::Rectify => parcel.close(tx),
             Some(_) => Ok(()),
-            None => Slot::Secret.shred(tx, self.key()),
+            None => AuxiliaryRows::Secret.shred(tx, self.key()),
         }
     }
 
@@ -243,34 +247,40 @@ impl Request {
         // receipt.
         let end = self.end.as_ref()?;
         let received = self.body.received.unwrap_or(end.at);
-        Some(end.at.max(received).after(PROOF_KEPT))
+        Some(end.at.max(received).after(PROOF_RETENTION))
     }
 
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
-        let extras = Extras::of(self.answer_key.as_ref());
-        log::append_with(tx, peer, &self.body, &extras, None)
+        let extras = Extras::from_option(self.answer_key.as_ref());
+        log::append_with_extras(tx, peer, &self.body, &extras, None)
     }
 
     /// The extras of the answer that carried it out.
     pub(crate) fn answer_extras(&self) -> Extras {
-        Extras::of(self.outcome.as_ref()).with_some(self.covered.clone())
+        Extras::from_option(self.outcome.as_ref()).with_optional(self.covered.clone())
     }
 
     /// Whether the company changed records of its own for it. Restoring an older backup undoes
     /// that.
-    fn changed_records(&self) -> bool {
+    fn has_changed_records(&self) -> bool {
         let changed = |outcome: &Outcome| outcome.done.iter().any(|tally| !tally.lent);
         !self.body.right.brings_records() && self.outcome.as_ref().is_some_and(changed)
     }
 
     /// A line of the history that names a request by its shown id.
-    fn line(names: &Names<'_, '_>, line: &'static str, id: RequestId) -> StoreResult<LogLine> {
-        let shown = names.case::<Self>(id)?.map_or(id, |request| request.shown);
+    fn log_line(
+        names: &LogContext<'_, '_>,
+        line: &'static str,
+        id: RequestId,
+    ) -> StoreResult<LogLine> {
+        let shown = names
+            .find_case::<Self>(id)?
+            .map_or(id, |request| request.shown_id);
         Ok(LogLine::new(line).fact("id", shown))
     }
 
     /// A step that needs no explanation.
-    pub(crate) fn step(&self, step: Step, at: Timestamp) -> Answered {
+    pub(crate) fn plain_step(&self, step: RequestStep, at: Timestamp) -> Answered {
         Answered {
             request: self.body.request,
             step,
@@ -280,9 +290,9 @@ impl Request {
     }
 
     /// Whether one more request may be opened by this side.
-    fn has_room(tx: &Tx<'_>, peer: &Relationship, asker: Asker) -> StoreResult<bool> {
+    fn is_below_open_limit(tx: &Tx<'_>, peer: &Relationship, asker: Asker) -> StoreResult<bool> {
         let is_ours = asker == Asker::Us;
-        let open = Self::open_with(tx, peer.id)?;
+        let open = Self::load_open_with(tx, peer.id)?;
         let count = open
             .iter()
             .filter(|request| request.is_ours == is_ours)
@@ -293,7 +303,7 @@ impl Request {
 
 /// Appends an entry, unless the peer cannot read it or we are an older copy of a home, which would
 /// fork the log.
-fn offer(
+fn append_if_possible(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     body: impl Into<Draft>,
@@ -302,15 +312,15 @@ fn offer(
     if peer.frozen == Some(Freeze::WeAreOlder) {
         return Ok(None);
     }
-    unless_too_old(log::append(tx, peer, body, payload))
+    ignore_peer_too_old(log::append(tx, peer, body, payload))
 }
 
 /// After a restore, resends the requests for which a company erased or corrected records. A company
 /// that still knows them ignores the repetition.
-pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    for request in Request::with(tx, peer.id)? {
-        if request.is_ours && request.changed_records() {
-            offer(tx, peer, &request.body, None)?;
+pub(crate) fn resend_undone(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    for request in Request::load_all_with(tx, peer.id)? {
+        if request.is_ours && request.has_changed_records() {
+            append_if_possible(tx, peer, &request.body, None)?;
         }
     }
     Ok(())
@@ -319,7 +329,7 @@ pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<
 /// When we last asked a peer to erase what it has about us.
 pub(crate) fn last_erasure(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
     let mut last = None;
-    for request in Request::with(tx, peer)? {
+    for request in Request::load_all_with(tx, peer)? {
         if request.is_ours && request.body.right == Right::Erase {
             let ended_at = request.end.map(|end| end.at);
             last = last.max(Some(request.body.asked)).max(ended_at);
@@ -331,14 +341,14 @@ pub(crate) fn last_erasure(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Opt
 impl Case for Request {
     type Id = RequestId;
     const TYPE: u16 = 3;
-    const OUTLIVES: bool = true;
+    const OUTLIVES_RELATIONSHIP: bool = true;
 
     fn key(&self) -> (RelationshipId, RequestId) {
         (self.relationship, self.body.request)
     }
 
-    fn show_as(&mut self, id: RequestId) {
-        self.shown = id;
+    fn set_shown_id(&mut self, id: RequestId) {
+        self.shown_id = id;
     }
 
     fn is_ours(&self) -> bool {
@@ -356,47 +366,50 @@ impl Case for Request {
     fn not_found(id: &str) -> Refusal {
         Refusal::NoSuchCase {
             id: id.to_owned(),
-            verb: VERB.to_owned(),
+            verb: LIST_COMMAND.to_owned(),
         }
     }
 
-    fn due(&self) -> Option<Timestamp> {
+    fn deadline(&self) -> Option<Timestamp> {
         match self.alarm {
             Alarm::AnswerDue => Some(self.answer_due()),
-            Alarm::StopCalling => Some(self.answer_due().after(PATIENCE)),
+            Alarm::StopCalling => Some(self.answer_due().after(DIALLING_GRACE)),
             Alarm::None => None,
         }
     }
 
-    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.alarm == Alarm::AnswerDue {
-            watch_event::of_case(tx, peer, "right_overdue", self.shown);
+            watch_event::emit_for_case(tx, peer, "right_overdue", self.shown_id);
             self.alarm = Alarm::StopCalling;
         } else {
             self.alarm = Alarm::None;
             // One more exchange lets the two sides stop dialling each other.
-            tx.touch(peer.id);
+            tx.note_has_news(peer.id);
         }
         self.save(tx);
         Ok(())
     }
 
-    fn expire(self, _: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline_after_end(self, _: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.proof_until().is_some_and(|until| until <= tx.wall()) {
-            for ended in [Self::prefix(Shelf::Ended), Parcel::prefix(Shelf::Ended)] {
+            for ended in [
+                Self::key_prefix(CaseTable::Ended),
+                Parcel::key_prefix(CaseTable::Ended),
+            ] {
                 tx.delete(
                     &ended
-                        .and(self.relationship.as_bytes())
-                        .and(self.body.request.as_bytes()),
+                        .join(self.relationship.as_bytes())
+                        .join(self.body.request.as_bytes()),
                 );
             }
-            tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
-            Slot::Arrived.shred(tx, self.key())?;
+            tx.delete(&Self::key_prefix(CaseTable::Ids).join(self.shown_id.as_bytes()));
+            AuxiliaryRows::Arrived.shred(tx, self.key())?;
         }
         Ok(())
     }
 
-    fn state(&self) -> Vec<(u16, u32)> {
+    fn stated_state(&self) -> Vec<(u16, u32)> {
         if self.body.extended {
             vec![EXTENDED]
         } else {
@@ -405,9 +418,9 @@ impl Case for Request {
     }
 
     /// Each side resends what the other may have lost. A restore alone never ends a request.
-    fn resume(
+    fn reconcile(
         mut self,
-        theirs: Option<&Open>,
+        theirs: Option<&OpenCase>,
         peer: &Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
@@ -415,17 +428,20 @@ impl Case for Request {
         let steps = match (self.is_ours, theirs) {
             (true, None) => return self.send(tx, peer).map(drop),
             // The company has the old records again, so the request stays in its queue.
-            (true, Some(_)) if self.changed_records() => Vec::new(),
+            (true, Some(_)) if self.has_changed_records() => Vec::new(),
             (true, Some(_)) => match &self.end {
-                Some(end) if end.step == Step::Withdrawn => vec![end.clone()],
-                Some(end) => vec![self.step(Step::Settled, end.at)],
+                Some(end) if end.step == RequestStep::Withdrawn => vec![end.clone()],
+                Some(end) => vec![self.plain_step(RequestStep::Settled, end.at)],
                 None => Vec::new(),
             },
             (false, None) => Vec::new(),
             (false, Some(theirs)) => {
                 self.body.extended |= theirs.state.contains(&EXTENDED);
                 self.save(tx);
-                let receipt = self.body.received.map(|at| self.step(Step::Received, at));
+                let receipt = self
+                    .body
+                    .received
+                    .map(|at| self.plain_step(RequestStep::Received, at));
                 [receipt, self.extension, self.end]
                     .into_iter()
                     .flatten()
@@ -436,10 +452,10 @@ impl Case for Request {
         let no_extras = Extras::default();
         for step in &steps {
             let extras = match step.step {
-                Step::Done | Step::Partly => &answer_extras,
+                RequestStep::Done | RequestStep::Partly => &answer_extras,
                 _ => &no_extras,
             };
-            log::append_with(tx, peer, step, extras, None)?;
+            log::append_with_extras(tx, peer, step, extras, None)?;
         }
         Ok(())
     }
@@ -454,7 +470,8 @@ impl Case for Request {
             && self.covered == theirs.covered;
 
         // A withdrawal can cross the answer, and an extension can come too late.
-        let has_crossed = matches!(our_end, Some((Step::Withdrawn, _))) && their_end.is_some();
+        let has_crossed =
+            matches!(our_end, Some((RequestStep::Withdrawn, _))) && their_end.is_some();
         let is_same_deadline =
             self.body.received.is_some() && (theirs.body.extended || !self.body.extended);
 

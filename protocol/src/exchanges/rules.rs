@@ -5,26 +5,26 @@
 //! relationship's id. The record only says whom the rule is for. The module `again` works out what
 //! it may lend for each ask. An ask that no rule answers waits for the person.
 
-mod again;
 mod flags;
+mod precedents;
 mod tasks;
 
-pub use flags::{Flags, FlagsOf, sort_of};
+pub use flags::{Flags, GetFlags, category_of};
 use serde::{Deserialize, Serialize};
-pub use tasks::{Add, Lendable, List, RuleOutcome, Seen, View};
+pub use tasks::{AddRule, ListLendable, ListRules, MarkReviewed, RuleOutcome, RuleView};
 
 use crate::{
     model::{
         codec::Coded,
         id::RelationshipId,
         path::{FieldName, Kind, Selector},
-        schema::unnumbered,
+        schema::strip_number_suffix,
         time::Timestamp,
         value::{Scalar, Value},
     },
     peer::relationship::Relationship,
     record::{self, RecordRow},
-    sharing::{ask::Ask, grant::Terms},
+    sharing::{ask::Ask, grant::GrantTerms},
     step::{
         command::{NodeKind, PeerState},
         store::StoreResult,
@@ -44,23 +44,23 @@ pub struct Rule {
     pub purposes: Vec<String>,
     /// The kinds, records or selectors that it applies to. Empty for all. `contact/*` stands for
     /// other people.
-    pub things: Vec<String>,
+    pub subjects: Vec<String>,
 }
 
 impl Rule {
     /// Loads all rules with their ids. Incomplete records are skipped.
-    fn all(tx: &Tx<'_>) -> StepResult<Vec<(String, Self)>> {
+    fn load_all(tx: &Tx<'_>) -> StepResult<Vec<(String, Self)>> {
         let kind = Kind::parse("rule").expect("it is a kind");
         let mut rules = Vec::new();
-        for row in record::chunk(tx, &kind, None, usize::MAX)? {
-            let action = words(tx, &row, "action")?.concat();
+        for row in record::scan_kind(tx, &kind, None, usize::MAX)? {
+            let action = read_words(tx, &row, "action")?.concat();
             let rule = Self {
                 lends: action == "lend",
-                peer: words(tx, &row, "who")?.pop(),
-                purposes: words(tx, &row, "purposes")?,
-                things: words(tx, &row, "what")?,
+                peer: read_words(tx, &row, "who")?.pop(),
+                purposes: read_words(tx, &row, "purposes")?,
+                subjects: read_words(tx, &row, "what")?,
             };
-            if (rule.lends || action == "refuse") && rule.is_whole() {
+            if (rule.lends || action == "refuse") && rule.is_complete() {
                 rules.push((row.id.as_str().to_owned(), rule));
             }
         }
@@ -69,20 +69,20 @@ impl Rule {
 
     /// Whether it has the conditions that it needs. A lending rule must name its company, and a
     /// refusing one needs any condition.
-    fn is_whole(&self) -> bool {
-        let has_other_condition = !self.purposes.is_empty() || !self.things.is_empty();
+    fn is_complete(&self) -> bool {
+        let has_other_condition = !self.purposes.is_empty() || !self.subjects.is_empty();
         self.peer.is_some() || (!self.lends && has_other_condition)
     }
 
-    fn names(&self, selector: &Selector) -> bool {
-        self.things.is_empty()
+    fn matches_selector(&self, selector: &Selector) -> bool {
+        self.subjects.is_empty()
             || self
-                .things
+                .subjects
                 .iter()
-                .any(|subject| is_about(subject, selector))
+                .any(|subject| subject_matches(subject, selector))
     }
 
-    fn is_for(&self, purpose: &str) -> bool {
+    fn matches_purpose(&self, purpose: &str) -> bool {
         self.purposes.is_empty() || self.purposes.iter().any(|named| named == purpose)
     }
 
@@ -90,15 +90,17 @@ impl Rule {
         self.peer
             .as_ref()
             .is_none_or(|peer| *peer == ask.relationship.long())
-            && self.is_for(ask.purpose.as_str())
-            && ask.selectors().any(|selector| self.names(selector))
+            && self.matches_purpose(ask.purpose.as_str())
+            && ask
+                .selectors()
+                .any(|selector| self.matches_selector(selector))
     }
 }
 
 /// The words in a text field of a rule's record.
-fn words(tx: &Tx<'_>, row: &RecordRow, field: &str) -> StoreResult<Vec<String>> {
+fn read_words(tx: &Tx<'_>, row: &RecordRow, field: &str) -> StoreResult<Vec<String>> {
     let field = FieldName::parse(field).expect("it is a field name");
-    let present = record::present_in(tx, row, &field)?;
+    let present = record::current_value_in(tx, row, &field)?;
     Ok(match present.as_ref().map(|present| &present.value) {
         Some(Value::Scalar(Scalar::Text(text))) => {
             text.split_whitespace().map(str::to_owned).collect()
@@ -109,7 +111,7 @@ fn words(tx: &Tx<'_>, row: &RecordRow, field: &str) -> StoreResult<Vec<String>> 
 
 /// Splits a selector into its kind, its record or `*`, and its field. The field's number is
 /// dropped, so a second phone counts as a phone.
-fn parts(selector: &Selector) -> (&str, &str, &str) {
+fn split_selector(selector: &Selector) -> (&str, &str, &str) {
     let id = if let Selector::Field(path) = selector {
         path.record.id.as_str()
     } else {
@@ -119,15 +121,15 @@ fn parts(selector: &Selector) -> (&str, &str, &str) {
     (
         selector.kind().as_str(),
         id,
-        unnumbered(field).unwrap_or(field),
+        strip_number_suffix(field).unwrap_or(field),
     )
 }
 
 /// Whether a selector overlaps `subject`, which is a kind, a record or a selector. A word such as
 /// `phone` or `address` also matches the person's own details.
-fn is_about(subject: &str, selector: &Selector) -> bool {
-    let (kind, id, field) = parts(selector);
-    if id == "me" && (subject == field || subject == sort_of(selector)) {
+fn subject_matches(subject: &str, selector: &Selector) -> bool {
+    let (kind, id, field) = split_selector(selector);
+    if id == "me" && (subject == field || subject == category_of(selector)) {
         return true;
     }
 
@@ -153,18 +155,18 @@ pub(crate) fn decide(
     tx: &Tx<'_>,
     peer: &Relationship,
     ask: &Ask,
-) -> StepResult<Option<(String, Option<Terms>)>> {
+) -> StepResult<Option<(String, Option<GrantTerms>)>> {
     if peer.their_profile.kind == NodeKind::Agent || peer.state != PeerState::Paired {
         return Ok(None);
     }
 
-    let mut rules = Rule::all(tx)?;
+    let mut rules = Rule::load_all(tx)?;
     rules.sort_by_key(|(_, rule)| rule.lends);
     for (id, rule) in rules.into_iter().filter(|(_, rule)| rule.applies_to(ask)) {
         if !rule.lends {
             return Ok(Some((id, None)));
         }
-        if let Some(terms) = again::terms(tx, peer, &rule, ask)? {
+        if let Some(terms) = precedents::terms_to_lend(tx, peer, &rule, ask)? {
             return Ok(Some((id, Some(terms))));
         }
     }
@@ -174,39 +176,39 @@ pub(crate) fn decide(
 /// Records that a rule answered an ask. The row outlives the rule, since it distinguishes such a
 /// grant from one made by hand.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Ruled {
+pub(crate) struct RuleAnswer {
     rule: String,
     at: Timestamp,
     /// Whether the person has reviewed the grant and accepted it.
-    is_seen: bool,
+    is_reviewed: bool,
 }
 
-impl Coded for Ruled {}
+impl Coded for RuleAnswer {}
 
-impl Ruled {
+impl RuleAnswer {
     fn prefix(peer: RelationshipId) -> Key {
-        Key::table(Table::Ruled).and(peer.as_bytes())
+        Key::table(Table::AsksAnsweredByRules).join(peer.as_bytes())
     }
 
     /// Records that the rule with this id answered an ask.
-    pub(crate) fn note(tx: &mut Tx<'_>, ask: &Ask, rule: String) {
-        let key = Self::prefix(ask.relationship).and(ask.id.as_bytes());
+    pub(crate) fn record(tx: &mut Tx<'_>, ask: &Ask, rule: String) {
+        let key = Self::prefix(ask.relationship).join(ask.id.as_bytes());
         let row = Self {
             rule,
             at: tx.wall(),
-            is_seen: false,
+            is_reviewed: false,
         };
         tx.put(&key, &row);
     }
 
     /// Whether a rule answered this ask.
-    pub(crate) fn answered(
+    pub(crate) fn exists_for(
         tx: &Tx<'_>,
         peer: RelationshipId,
         ask: Option<crate::model::id::AskId>,
     ) -> StoreResult<bool> {
         match ask {
-            Some(ask) => tx.has(&Self::prefix(peer).and(ask.as_bytes())),
+            Some(ask) => tx.has(&Self::prefix(peer).join(ask.as_bytes())),
             None => Ok(false),
         }
     }

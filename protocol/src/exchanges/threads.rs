@@ -14,22 +14,26 @@ mod tasks;
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
-pub(crate) use self::records::{Stored, export};
+pub(crate) use self::records::{StoredMessage, export};
 pub use self::{
     records::KIND,
-    tasks::{List, Mute, NeedsNoAnswer, Show, ThreadPage, ThreadView, Write},
+    tasks::{
+        ListThreads, MarkNoAnswerNeeded, Mute, ShowThread, ThreadPage, ThreadView, WriteMessage,
+    },
 };
 use crate::{
     model::{
         codec::Coded,
         id::{LogId, RelationshipId},
-        limits::{MESSAGES_HEARD_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, TEXT_MAX_BYTES},
+        limits::{
+            MESSAGES_RECEIVED_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, TEXT_MAX_BYTES,
+        },
         time::Timestamp,
     },
     peer::{
         budget::{self, Budget},
-        capabilities::unless_too_old,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
+        capabilities::ignore_peer_too_old,
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogMessages},
         incarnation, log,
         relationship::Relationship,
         watch_event,
@@ -92,7 +96,7 @@ impl MessageState {
 
 /// The body of a message's entry. Its payload is the text, in UTF-8.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Said {}
+pub struct MessageEntry {}
 
 /// One message, of either side.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -117,13 +121,13 @@ struct Thread {
     is_muted: bool,
     awaits_answer: bool,
     /// The number of the newest message.
-    last: u64,
+    last_number: u64,
     /// Its rank among all threads, and when it got that. A thread without messages has none.
     listed: Option<(u64, Timestamp)>,
     /// The day that the two counts are for.
     day: u64,
-    sent: u32,
-    heard: u32,
+    sent_today: u32,
+    received_today: u32,
     /// Our newest messages in our present log, each as its entry's sequence and its number.
     recent: Vec<(u64, u64)>,
     /// The numbers of our messages that wait for the end of the peer's pause, oldest first.
@@ -135,19 +139,19 @@ impl Coded for Thread {}
 /// The last rank that any thread got. The keys hold this instead of a time, since they are not
 /// sealed.
 #[derive(Default, Serialize, Deserialize)]
-struct LastPlace(u64);
+struct LastRank(u64);
 
-impl Coded for LastPlace {}
+impl Coded for LastRank {}
 
 impl Thread {
     /// Loads a thread, with its daily counts reset if they are from another day.
-    fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
+    fn load_or_default(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
         let mut thread = tx.get::<Self>(&Key::thread(peer))?.unwrap_or_default();
         let today = tx.wall().day();
         if thread.day != today {
             thread.day = today;
-            thread.sent = 0;
-            thread.heard = 0;
+            thread.sent_today = 0;
+            thread.received_today = 0;
         }
         Ok(thread)
     }
@@ -155,12 +159,12 @@ impl Thread {
     /// Its key in the index of threads, if it has any message.
     fn index_key(&self, peer: RelationshipId) -> Option<Key> {
         self.listed
-            .map(|(rank, _)| Key::thread_place(self.awaits_answer, rank, peer))
+            .map(|(rank, _)| Key::thread_order(self.awaits_answer, rank, peer))
     }
 
     /// Stores it, and updates the index of threads.
     fn save(&self, tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-        let old_key = Self::of(tx, peer)?.index_key(peer);
+        let old_key = Self::load_or_default(tx, peer)?.index_key(peer);
         let new_key = self.index_key(peer);
         if old_key != new_key {
             if let Some(key) = old_key {
@@ -177,10 +181,10 @@ impl Thread {
 
     /// Stores a message, and moves the thread to the top.
     fn add(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, message: &Message) -> StoreResult<()> {
-        let rank = count(tx)? + 1;
-        tx.put(&Key::meta("threads"), &LastPlace(rank));
+        let rank = total_count(tx)? + 1;
+        tx.put(&Key::meta("threads"), &LastRank(rank));
         tx.put(&Key::message(peer, message.number), message);
-        self.last = message.number;
+        self.last_number = message.number;
         self.listed = Some((rank, tx.wall()));
         self.awaits_answer = message.state == MessageState::Received;
         self.save(tx, peer)
@@ -193,20 +197,20 @@ impl Thread {
         peer: &Relationship,
         message: &mut Message,
     ) -> StepResult<()> {
-        let sequence = log::append(tx, peer, &Said {}, Some(message.text.as_bytes()))?;
-        message.sent_in = Some((log::own(tx, peer)?.log, sequence));
+        let sequence = log::append(tx, peer, &MessageEntry {}, Some(message.text.as_bytes()))?;
+        message.sent_in = Some((log::load_own(tx, peer)?.log, sequence));
 
         if self.recent.len() == RECENT_MAX {
             self.recent.remove(0);
         }
         self.recent.push((sequence, message.number));
-        self.sent += 1;
+        self.sent_today += 1;
         Ok(())
     }
 
     /// Those of `recent` that the peer has not acknowledged.
-    fn waiting(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(u64, u64)>> {
-        let acknowledged = log::own(tx, peer)?.acknowledged;
+    fn unacknowledged(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(u64, u64)>> {
+        let acknowledged = log::load_own(tx, peer)?.acknowledged;
         Ok(self
             .recent
             .iter()
@@ -216,20 +220,20 @@ impl Thread {
     }
 }
 
-impl WithinLimits for Said {
+impl WithinLimits for MessageEntry {
     fn is_within_limits(&self) -> bool {
         true
     }
 }
 
-impl EntryHandler for Said {
+impl EntryHandler for MessageEntry {
     type Row = ();
-    const LINES: Lines = &[("log-message", &[])];
+    const LINES: LogMessages = &[("log-message", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     /// Beyond the day's number not even a notice is sent, or the peer could grow our log without
     /// limit.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         // An older copy of our home acknowledges a message, so it shows it too. In any other frozen
         // or closed relationship an entry of ours has informed the writer that no more are
         // accepted.
@@ -238,7 +242,9 @@ impl EntryHandler for Said {
             PeerState::Closed => false,
             PeerState::Pending | PeerState::Paired | PeerState::Restored => true,
         };
-        Ok((is_accepted && Thread::of(tx, peer.id)?.heard < MESSAGES_HEARD_A_DAY).then_some(()))
+        Ok((is_accepted
+            && Thread::load_or_default(tx, peer.id)?.received_today < MESSAGES_RECEIVED_A_DAY)
+            .then_some(()))
     }
 
     fn apply(
@@ -247,8 +253,8 @@ impl EntryHandler for Said {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let mut thread = Thread::of(tx, peer.id)?;
-        thread.heard += 1;
+        let mut thread = Thread::load_or_default(tx, peer.id)?;
+        thread.received_today += 1;
         let text = entry
             .payload()
             .and_then(|payload| str::from_utf8(payload).ok());
@@ -262,18 +268,18 @@ impl EntryHandler for Said {
                 .is_some()
         {
             let message = Message {
-                number: thread.last + 1,
+                number: thread.last_number + 1,
                 at: entry.at().max(peer.since).min(tx.wall()),
                 state: MessageState::Received,
                 text: text.to_owned(),
                 sent_in: None,
             };
             thread.add(tx, peer.id, &message)?;
-            watch_event::of_peer(tx, peer, "message");
-            return Ok(feed::moved(tx, peer.id)?);
+            watch_event::emit_for_peer(tx, peer, "message");
+            return Ok(feed::mark_changed(tx, peer.id)?);
         }
 
-        if peer.may_be_told() {
+        if peer.may_notify() {
             let notice = Notice::Dropped {
                 sequence: entry.sequence(),
                 kind: Self::KIND,
@@ -285,35 +291,39 @@ impl EntryHandler for Said {
 }
 
 /// Handles the peer's notice that it will never act on an entry, which may be a message of ours.
-pub(crate) fn heard(tx: &mut Tx<'_>, peer: RelationshipId, notice: &Notice) -> StoreResult<()> {
+pub(crate) fn handle_notice(
+    tx: &mut Tx<'_>,
+    peer: RelationshipId,
+    notice: &Notice,
+) -> StoreResult<()> {
     let Notice::Dropped { sequence, .. } = notice else {
         return Ok(());
     };
-    let thread = Thread::of(tx, peer)?;
+    let thread = Thread::load_or_default(tx, peer)?;
     match thread.recent.iter().find(|(sent, _)| sent == sequence) {
-        Some((_, number)) => give_up(tx, peer, *number, MessageState::NotDelivered),
+        Some((_, number)) => settle_waiting(tx, peer, *number, MessageState::NotDelivered),
         None => Ok(()),
     }
 }
 
 /// Withdraws the messages that wait, because our log ends or the peer accepts no more of them.
-pub(crate) fn recall(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    let mut thread = Thread::of(tx, peer.id)?;
+pub(crate) fn withdraw_waiting(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let mut thread = Thread::load_or_default(tx, peer.id)?;
     if thread.recent.is_empty() && thread.unsent.is_empty() {
         return Ok(());
     }
 
-    let own_log = peer.id.scope(log::own(tx, peer)?.log);
-    for (sequence, number) in thread.waiting(tx, peer)? {
+    let own_log = peer.id.scope(log::load_own(tx, peer)?.log);
+    for (sequence, number) in thread.unacknowledged(tx, peer)? {
         log::drop_payload(tx, own_log, sequence);
-        give_up(tx, peer.id, number, MessageState::Unconfirmed)?;
+        settle_waiting(tx, peer.id, number, MessageState::Unconfirmed)?;
     }
     thread.recent.clear();
 
     if peer.state == PeerState::Restored {
         // They may have been sent since our backup was made.
         for number in std::mem::take(&mut thread.unsent) {
-            give_up(tx, peer.id, number, MessageState::Unconfirmed)?;
+            settle_waiting(tx, peer.id, number, MessageState::Unconfirmed)?;
         }
     }
     thread.save(tx, peer.id)
@@ -326,10 +336,10 @@ pub(crate) fn resend_lost(
     peer: &Relationship,
     erased_through: Option<Timestamp>,
 ) -> StepResult<()> {
-    let Some(first) = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)? else {
+    let Some(first) = log::load_body(tx, peer, log::load_peer(tx, peer)?.log, 1)? else {
         return Ok(());
     };
-    let logs: Vec<LogId> = incarnation::logs(tx, peer)?
+    let logs: Vec<LogId> = incarnation::all_logs(tx, peer)?
         .into_iter()
         .map(|(log, _)| log)
         .collect();
@@ -359,26 +369,26 @@ pub(crate) fn resend_lost(
         return Ok(());
     }
 
-    let mut thread = Thread::of(tx, peer.id)?;
+    let mut thread = Thread::load_or_default(tx, peer.id)?;
     thread.unsent.extend(lost);
     thread.unsent.sort_unstable();
     thread.unsent.dedup();
     thread.save(tx, peer.id)?;
-    release(tx, peer)
+    send_unsent(tx, peer)
 }
 
 /// Sends the messages that waited for the end of a pause, as far as the limits of a day and of
 /// waiting ones allow.
-pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+pub(crate) fn send_unsent(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     // Only a restore makes messages wait, and it ends the first log.
-    if !peer.gets_values() || log::own(tx, peer)?.log == peer.my_log {
+    if !peer.may_receive_values() || log::load_own(tx, peer)?.log == peer.my_first_log {
         return Ok(());
     }
 
-    let mut thread = Thread::of(tx, peer.id)?;
-    let allowed_today = MESSAGES_SENT_A_DAY.saturating_sub(thread.sent) as usize;
+    let mut thread = Thread::load_or_default(tx, peer.id)?;
+    let allowed_today = MESSAGES_SENT_A_DAY.saturating_sub(thread.sent_today) as usize;
     let allowed = MESSAGES_WAITING_MAX
-        .saturating_sub(thread.waiting(tx, peer)?.len())
+        .saturating_sub(thread.unacknowledged(tx, peer)?.len())
         .min(allowed_today);
     let numbers: Vec<u64> = thread
         .unsent
@@ -394,7 +404,7 @@ pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         let Some(mut message) = tx.get::<Message>(&key)? else {
             continue;
         };
-        if unless_too_old(thread.send(tx, peer, &mut message))?.is_none() {
+        if ignore_peer_too_old(thread.send(tx, peer, &mut message))?.is_none() {
             message.state = MessageState::NotDelivered;
         }
         tx.put(&key, &message);
@@ -403,7 +413,7 @@ pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
 }
 
 /// Gives a message that is still waiting its final state.
-fn give_up(
+fn settle_waiting(
     tx: &mut Tx<'_>,
     peer: RelationshipId,
     number: u64,
@@ -420,8 +430,8 @@ fn give_up(
 }
 
 /// How many messages were ever stored, in all threads.
-pub(crate) fn count(tx: &Tx<'_>) -> StoreResult<u64> {
-    let LastPlace(rank) = tx.get(&Key::meta("threads"))?.unwrap_or_default();
+pub(crate) fn total_count(tx: &Tx<'_>) -> StoreResult<u64> {
+    let LastRank(rank) = tx.get(&Key::meta("threads"))?.unwrap_or_default();
     Ok(rank)
 }
 
@@ -441,7 +451,7 @@ pub(crate) fn drop_received(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResul
 
     let mut thread = Thread {
         awaits_answer: false,
-        ..Thread::of(tx, peer)?
+        ..Thread::load_or_default(tx, peer)?
     };
     if received.len() == messages.len() {
         thread.listed = None;
@@ -450,8 +460,12 @@ pub(crate) fn drop_received(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResul
 }
 
 /// Whether this entry of our present log carries a message.
-pub(crate) fn is_said_in(tx: &Tx<'_>, peer: RelationshipId, sequence: u64) -> StoreResult<bool> {
-    Ok(Thread::of(tx, peer)?
+pub(crate) fn is_message_entry(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+    sequence: u64,
+) -> StoreResult<bool> {
+    Ok(Thread::load_or_default(tx, peer)?
         .recent
         .iter()
         .any(|(sent, _)| *sent == sequence))

@@ -3,10 +3,10 @@
 //!
 //! A wish stays at home until the user publishes it at markets or sends it to a company. Their own
 //! text, highest price and typed-in offers never leave. The node judges prices and criteria, and
-//! does all HTTP: it asks [`Errands`] what to do, and answers with [`Report`] and [`TakeQuotes`].
-//! An offer is chosen with [`crate::step::command::ChooseOffer`].
+//! does all HTTP: it asks [`ListMarketWork`] what to do, and answers with [`MarketReport`] and
+//! [`StoreQuotes`]. An offer is chosen with [`crate::step::command::ChooseOffer`].
 
-mod compared;
+mod comparison;
 mod deal;
 mod exported;
 mod plan;
@@ -16,26 +16,33 @@ mod sending;
 
 use std::time::Duration;
 
-pub use compared::{AddOffer, Blocked, OfferView, Offers, Origin, RemoveOffer, TermsFor};
-pub(crate) use deal::{Means, choose, closed, heard_from, repeat_choices, restored, tend};
+pub use comparison::{
+    AddOffer, BlockedDomains, ListWishOffers, OfferView, Origin, RemoveOffer, TermsFor,
+};
+pub(crate) use deal::{
+    DealContext, cancel_choices_after_restore, choose, handle_closed, handle_due, recheck_choices,
+    resend_choices,
+};
 pub(crate) use exported::add_to_export;
-pub use plan::{Plan, Preview};
-pub use publication::{BoxState, ChoicePost, Errands, Publish, Report, TakeQuotes, WishBox};
-pub use row::{Amount, DealState, Failure, Route};
+pub use plan::{Plan, PreviewChoice};
+pub use publication::{
+    BoxState, ChoicePost, ListMarketWork, MarketReport, PublishWish, StoreQuotes, WishBox,
+};
+pub use row::{Amount, DealFailure, DealState, Route};
 use row::{Deal, WishRow};
-pub use sending::{Draft, Follow, FollowView, Follows, SendTo};
+pub use sending::{DraftNeed, Follow, FollowView, ListFollowed, SendWish};
 use strum::{EnumString, IntoStaticStr};
 
 use crate::{
     exchanges::offers::PeerWish,
     model::{
         limits::{TEXT_MAX_BYTES, WISH_LIFETIME_MAX},
-        market::{Area, Category, IntentId, MarketUrl},
+        market::{Area, Category, MarketUrl, WishId},
         path::FieldPath,
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, log, relationship::Relationship},
+    peer::{log, relationship::Relationship, subject},
     sharing::clauses::sets,
     step::{
         task::Task,
@@ -47,7 +54,7 @@ use crate::{
 /// The most wishes that are open at once.
 pub const OPEN_MAX: usize = 64;
 /// The most wishes that are stored. The one that ended first is evicted.
-const KEPT_MAX: usize = 256;
+const STORED_MAX: usize = 256;
 
 /// How far a wish has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
@@ -77,7 +84,7 @@ impl WishState {
 #[derive(Clone, Debug)]
 pub struct WishView {
     /// Our own id for it.
-    pub id: IntentId,
+    pub id: WishId,
     /// What the user wants, in their own words. It never leaves.
     pub text: String,
     /// What kind of thing is wanted.
@@ -85,7 +92,7 @@ pub struct WishView {
     /// Where it is wanted.
     pub area: Option<Area>,
     /// The user's highest price.
-    pub most: Option<Amount>,
+    pub price_max: Option<Amount>,
     /// When it was added.
     pub added: Timestamp,
     /// When it expires.
@@ -135,11 +142,11 @@ pub struct DealView {
     pub state: DealState,
 }
 
-fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
+fn to_view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
     let mut sent = Vec::new();
-    for copy in PeerWish::copies(tx, &wish.copies)? {
+    for copy in PeerWish::load_open(tx, &wish.copies)? {
         let peer = Relationship::load(tx, copy.relationship)?;
-        let own_log = log::own(tx, &peer)?;
+        let own_log = log::load_own(tx, &peer)?;
         let has_arrived = copy
             .entry
             .is_none_or(|(log, sequence)| log != own_log.log || sequence <= own_log.acknowledged);
@@ -181,7 +188,7 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
         text: wish.text,
         category: wish.category,
         area: wish.area,
-        most: wish.most,
+        price_max: wish.price_max,
         added: wish.added,
         until: wish.until,
         terms: wish.terms,
@@ -198,7 +205,7 @@ fn deal_view(tx: &Tx<'_>, deal: Deal) -> StepResult<DealView> {
     let peer = Relationship::find_optional(tx, deal.peer)?.map(|peer| peer.petname);
     let takes_terms = true;
     Ok(DealView {
-        offer: deal.offer.view(tx, takes_terms)?,
+        offer: deal.offer.into_view(tx, takes_terms)?,
         at: deal.at,
         lends: deal.lends,
         route: deal.route,
@@ -209,7 +216,7 @@ fn deal_view(tx: &Tx<'_>, deal: Deal) -> StepResult<DealView> {
 
 /// Stores a new wish, which stays private until it is published or sent.
 #[derive(Debug)]
-pub struct Add {
+pub struct AddWish {
     /// What the user wants, in their own words. It never leaves.
     pub text: String,
     /// What kind of thing is wanted.
@@ -217,14 +224,14 @@ pub struct Add {
     /// It cannot leave without one.
     pub area: Option<Area>,
     /// The user's highest price. It never leaves.
-    pub most: Option<Amount>,
+    pub price_max: Option<Amount>,
     /// At most the end of the thirtieth day from now, and thirty days if it is left out.
     pub until: Option<Timestamp>,
     /// The name of the user's terms for it. `None` means the default.
     pub terms: Option<String>,
 }
 
-impl Task for Add {
+impl Task for AddWish {
     type Output = WishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
@@ -232,12 +239,12 @@ impl Task for Add {
             text,
             category,
             area,
-            most: price_max,
+            price_max,
             until,
             terms,
         } = self;
         let now = tx.wall();
-        if about::is_companys(tx)? {
+        if subject::is_company(tx)? {
             return Err(Refusal::OnlyPeopleWish {}.into());
         }
 
@@ -252,16 +259,16 @@ impl Task for Add {
         }
 
         let terms = terms
-            .map(|name| sets::named(tx, &name).map(|set| set.name))
+            .map(|name| sets::load(tx, &name).map(|set| set.name))
             .transpose()?;
         reserve_slot(tx)?;
 
         let wish = WishRow {
-            id: IntentId::random(tx.rng),
+            id: WishId::random(tx.rng),
             text,
             category,
             area,
-            most: price_max,
+            price_max,
             added: now,
             until,
             terms,
@@ -271,15 +278,15 @@ impl Task for Add {
             copies: Vec::new(),
             deal: None,
         };
-        wish.wake_at(tx, until);
+        wish.set_deadline(tx, until);
         wish.save(tx);
-        view(tx, wish)
+        to_view(tx, wish)
     }
 }
 
 /// Refuses if too many wishes are open, and evicts an ended one if too many are stored.
 fn reserve_slot(tx: &mut Tx<'_>) -> StepResult<()> {
-    let wishes = WishRow::all(tx)?;
+    let wishes = WishRow::load_all(tx)?;
     if wishes.iter().filter(|wish| wish.ended.is_none()).count() >= OPEN_MAX {
         return Err(Refusal::TooManyWishes {
             most: OPEN_MAX as u64,
@@ -287,7 +294,7 @@ fn reserve_slot(tx: &mut Tx<'_>) -> StepResult<()> {
         .into());
     }
 
-    if wishes.len() >= KEPT_MAX {
+    if wishes.len() >= STORED_MAX {
         // One whose box still has to be closed goes last.
         let ended = wishes.iter().filter(|wish| wish.ended.is_some());
         if let Some(oldest) = ended.min_by_key(|wish| (wish.publication.is_some(), wish.ended)) {
@@ -299,42 +306,42 @@ fn reserve_slot(tx: &mut Tx<'_>) -> StepResult<()> {
 
 /// Lists all stored wishes, newest first.
 #[derive(Debug)]
-pub struct List;
+pub struct ListWishes;
 
-impl Task for List {
+impl Task for ListWishes {
     type Output = Vec<WishView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<WishView>> {
-        let mut wishes = WishRow::all(tx)?;
+        let mut wishes = WishRow::load_all(tx)?;
         wishes.sort_by_key(|wish| std::cmp::Reverse(wish.added));
-        wishes.into_iter().map(|wish| view(tx, wish)).collect()
+        wishes.into_iter().map(|wish| to_view(tx, wish)).collect()
     }
 }
 
 /// Shows the wish whose id begins like this.
 #[derive(Debug)]
-pub struct Show(pub String);
+pub struct ShowWish(pub String);
 
-impl Task for Show {
+impl Task for ShowWish {
     type Output = WishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        view(tx, WishRow::named(tx, &self.0)?)
+        to_view(tx, WishRow::find_by_prefix(tx, &self.0)?)
     }
 }
 
 /// Cancels a choice that still waits, and leaves its wish as it was. It is refused once something
 /// is lent.
 #[derive(Debug)]
-pub struct Cancel(pub String);
+pub struct CancelChoice(pub String);
 
-impl Task for Cancel {
+impl Task for CancelChoice {
     type Output = WishView;
 
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let mut wish = WishRow::named(tx, &self.0)?;
+        let mut wish = WishRow::find_by_prefix(tx, &self.0)?;
         if wish
             .deal
             .as_ref()
@@ -347,25 +354,25 @@ impl Task for Cancel {
             .into());
         }
 
-        deal::give_up(tx, &mut wish, Failure::Cancelled)?;
+        deal::fail_choice(tx, &mut wish, DealFailure::Cancelled)?;
         wish.save(tx);
-        view(tx, wish)
+        to_view(tx, wish)
     }
 }
 
 /// Ends a wish everywhere, and cancels a choice that still waits. Closing it again changes nothing.
 #[derive(Debug)]
-pub struct Close(pub String);
+pub struct CloseWish(pub String);
 
-impl Task for Close {
+impl Task for CloseWish {
     type Output = WishView;
 
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let mut wish = WishRow::named(tx, &self.0)?;
-        deal::give_up(tx, &mut wish, Failure::Cancelled)?;
+        let mut wish = WishRow::find_by_prefix(tx, &self.0)?;
+        deal::fail_choice(tx, &mut wish, DealFailure::Cancelled)?;
         wish.end(tx)?;
-        view(tx, wish)
+        to_view(tx, wish)
     }
 }

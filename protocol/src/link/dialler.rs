@@ -25,12 +25,12 @@ use crate::{
     step::command::NodeKind,
 };
 
-const FIRST: Duration = Duration::from_secs(1);
-const LONGEST: Duration = Duration::from_secs(300);
+const BACKOFF_MIN: Duration = Duration::from_secs(1);
+const BACKOFF_MAX: Duration = Duration::from_secs(300);
 /// The wait between dials, without jitter, while the end of a grant or relationship is undelivered.
-const PRESSED: Duration = Duration::from_secs(20);
+const URGENT_BACKOFF: Duration = Duration::from_secs(20);
 /// How many failed dials are followed by that shorter wait.
-const PRESSED_CALLS: u32 = 64;
+const URGENT_DIALS_MAX: u32 = 64;
 /// How many peers are kept in memory at once.
 const CONTACTS_MAX: usize = 1_024;
 /// How many of these are peers taking their turn. The rest of the capacity is for peers with new
@@ -38,11 +38,11 @@ const CONTACTS_MAX: usize = 1_024;
 pub(crate) const TURNS_MAX: usize = CONTACTS_MAX / 2;
 /// Failed dials before the next peer's turn. The second uses the pairing's keys, since a restored
 /// peer has no others.
-const CALLS_A_TURN: u32 = 2;
+const DIALS_PER_TURN: u32 = 2;
 /// The time between two reads of the store's list of waiting peers.
-const TURN: Duration = Duration::from_secs(10);
+const TURN_EVERY: Duration = Duration::from_secs(10);
 /// A connection that ends sooner is a brief one.
-const BRIEF: Duration = Duration::from_secs(10);
+const BRIEF_CONNECTION: Duration = Duration::from_secs(10);
 /// Concurrent dials. The network allows 16 with two addresses each, and one is kept for pairing.
 const DIALS_MAX: usize = 15;
 
@@ -69,7 +69,7 @@ impl DialProblem {
 
 /// The state of dialling one peer.
 #[derive(Debug, Default)]
-struct Wanted {
+struct Contact {
     /// Consecutive failures, which set the backoff.
     failures: u32,
     /// Consecutive hellos that it refused.
@@ -83,13 +83,13 @@ struct Wanted {
     /// The last failure, and its time.
     problem: Option<(DialProblem, Timestamp)>,
     /// When the first sync of this connection succeeded.
-    reached: Option<Duration>,
+    synced_at: Option<Duration>,
     /// Consecutive brief connections.
-    brief: u32,
+    brief_connections: u32,
     /// Dials since the last successful sync.
-    calls: u32,
+    dial_count: u32,
     /// When to dial. `None` while connected, or while a dial is in flight.
-    next: Option<Duration>,
+    next_dial: Option<Duration>,
     /// When to return if the peer disconnects now, since its last message was a dismissal.
     dismissal: Option<Now>,
     /// Set from a dismissal until the next dial succeeds or fails.
@@ -108,7 +108,7 @@ struct Visit {
 /// The peers that this node wants to be connected to.
 #[derive(Debug, Default)]
 pub struct Dialler {
-    wanted: BTreeMap<RelationshipId, Wanted>,
+    contacts: BTreeMap<RelationshipId, Contact>,
     dials: BTreeMap<OutboundId, RelationshipId>,
     /// Whether peers are evicted for others, as a company's are. A person has few, and keeps them.
     takes_turns: bool,
@@ -124,8 +124,8 @@ pub struct Dialler {
 impl Dialler {
     /// An empty dialler. A company's waiting peers are read from the store later.
     #[must_use]
-    pub fn of(kind: NodeKind, running: Duration) -> Self {
-        let takes_turns = kind == NodeKind::Vendor;
+    pub fn new(kind: NodeKind, running: Duration) -> Self {
+        let takes_turns = kind == NodeKind::Company;
         Self {
             takes_turns,
             next_turn: takes_turns.then_some(running),
@@ -134,25 +134,25 @@ impl Dialler {
     }
 
     /// Adds a peer to those to dial. One that was not listed yet is due at once.
-    pub fn want(&mut self, peer: RelationshipId, running: Duration) {
-        if self.wanted.len() >= CONTACTS_MAX && !self.wanted.contains_key(&peer) {
-            self.look_for_more(running);
-            self.make_room();
-            if self.wanted.len() >= CONTACTS_MAX {
+    pub fn add(&mut self, peer: RelationshipId, running: Duration) {
+        if self.contacts.len() >= CONTACTS_MAX && !self.contacts.contains_key(&peer) {
+            self.schedule_turn(running);
+            self.evict_finished_turns();
+            if self.contacts.len() >= CONTACTS_MAX {
                 return;
             }
         }
 
-        let calls = self.rounds.saturating_mul(CALLS_A_TURN);
-        self.wanted.entry(peer).or_insert(Wanted {
-            calls,
-            next: Some(running),
-            ..Wanted::default()
+        let calls = self.rounds.saturating_mul(DIALS_PER_TURN);
+        self.contacts.entry(peer).or_insert(Contact {
+            dial_count: calls,
+            next_dial: Some(running),
+            ..Contact::default()
         });
     }
 
     /// Schedules a read of the store, where more peers may wait than are in memory.
-    pub(crate) fn look_for_more(&mut self, running: Duration) {
+    pub(crate) fn schedule_turn(&mut self, running: Duration) {
         if self.takes_turns {
             self.next_turn.get_or_insert(running);
         }
@@ -161,7 +161,7 @@ impl Dialler {
     /// The cursor after which to read the next waiting peers, if that is due. `Some(None)` starts
     /// at the beginning of the list.
     #[must_use]
-    pub fn turn(&self, running: Duration) -> Option<Option<RelationshipId>> {
+    pub fn due_turn_cursor(&self, running: Duration) -> Option<Option<RelationshipId>> {
         let is_due = self.next_turn.is_some_and(|at| at <= running);
         is_due.then_some(self.last_turn)
     }
@@ -169,26 +169,26 @@ impl Dialler {
     /// Adds as many of the next waiting peers as fit. `next` holds [`TURNS_MAX`] of them, or fewer
     /// at the end.
     pub(crate) fn take_turn(&mut self, next: &[RelationshipId], running: Duration) {
-        if self.wanted.len() >= TURNS_MAX {
-            self.make_room();
+        if self.contacts.len() >= TURNS_MAX {
+            self.evict_finished_turns();
         }
 
         let starts_round = self.last_turn.is_none();
         let mut ends_round = next.len() < TURNS_MAX;
         for peer in next {
-            if self.wanted.len() >= TURNS_MAX && !self.wanted.contains_key(peer) {
+            if self.contacts.len() >= TURNS_MAX && !self.contacts.contains_key(peer) {
                 ends_round = false;
                 break;
             }
-            self.want(*peer, running);
+            self.add(*peer, running);
             self.last_turn = Some(*peer);
         }
 
         self.next_turn = match (starts_round, ends_round) {
             // The whole list fits in memory, so it need not be read again.
             (true, true) => None,
-            (false, true) => Some(running + LONGEST),
-            (_, false) => Some(running + TURN),
+            (false, true) => Some(running + BACKOFF_MAX),
+            (_, false) => Some(running + TURN_EVERY),
         };
         if ends_round {
             self.last_turn = None;
@@ -200,35 +200,36 @@ impl Dialler {
 
     /// Drops the peers that have had their turn. The store still lists those with undelivered
     /// entries.
-    fn make_room(&mut self) {
+    fn evict_finished_turns(&mut self) {
         if self.takes_turns {
-            let had_its_turn =
-                |contact: &Wanted| contact.next.is_some() && contact.failures >= CALLS_A_TURN;
-            self.wanted
-                .retain(|_, contact| contact.reached.is_none() && !had_its_turn(contact));
+            let had_its_turn = |contact: &Contact| {
+                contact.next_dial.is_some() && contact.failures >= DIALS_PER_TURN
+            };
+            self.contacts
+                .retain(|_, contact| contact.synced_at.is_none() && !had_its_turn(contact));
         }
     }
 
     /// Dials a peer now, whatever its backoff.
-    pub fn hurry(&mut self, peer: RelationshipId, running: Duration) {
-        self.want(peer, running);
-        if let Some(contact) = self.wanted.get_mut(&peer) {
-            contact.start_over(running, running);
+    pub fn dial_now(&mut self, peer: RelationshipId, running: Duration) {
+        self.add(peer, running);
+        if let Some(contact) = self.contacts.get_mut(&peer) {
+            contact.reset_backoff(running, running);
         }
     }
 
     /// Resets every backoff and tries the best address first again, because our own network has
     /// changed.
-    pub(crate) fn hurry_all(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
-        for contact in self.wanted.values_mut() {
-            contact.calls = 0;
-            contact.start_over(running, running + backoff(0, rng));
+    pub(crate) fn reset_all_backoffs(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
+        for contact in self.contacts.values_mut() {
+            contact.dial_count = 0;
+            contact.reset_backoff(running, running + backoff(0, rng));
         }
     }
 
     /// Stops dialling a peer.
-    pub fn forget(&mut self, peer: RelationshipId) {
-        self.wanted.remove(&peer);
+    pub fn remove(&mut self, peer: RelationshipId) {
+        self.contacts.remove(&peer);
     }
 
     /// Takes the peer whose dial has been due the longest, unless too many dials are in flight.
@@ -238,11 +239,11 @@ impl Dialler {
         }
 
         let due = self
-            .wanted
+            .contacts
             .iter_mut()
-            .filter(|(_, contact)| contact.next.is_some_and(|next| next <= running));
-        let (peer, contact) = due.min_by_key(|(_, contact)| contact.next)?;
-        contact.next = None;
+            .filter(|(_, contact)| contact.next_dial.is_some_and(|next| next <= running));
+        let (peer, contact) = due.min_by_key(|(_, contact)| contact.next_dial)?;
+        contact.next_dial = None;
         if let Some(visit) = &mut contact.visit {
             visit.is_begun = true;
         }
@@ -250,20 +251,20 @@ impl Dialler {
     }
 
     /// Records that a dial has started.
-    pub fn dialling(&mut self, outbound_id: OutboundId, peer: RelationshipId) {
+    pub fn start_dial(&mut self, outbound_id: OutboundId, peer: RelationshipId) {
         self.dials.insert(outbound_id, peer);
-        if let Some(contact) = self.wanted.get_mut(&peer) {
-            contact.calls = contact.calls.saturating_add(1);
+        if let Some(contact) = self.contacts.get_mut(&peer) {
+            contact.dial_count = contact.dial_count.saturating_add(1);
         }
     }
 
     /// A counter that selects the first address to try. Each is first twice in a row, because the
     /// second hello uses other keys.
     #[must_use]
-    pub fn turn_of(&self, peer: RelationshipId) -> usize {
-        self.wanted
+    pub fn address_turn(&self, peer: RelationshipId) -> usize {
+        self.contacts
             .get(&peer)
-            .and_then(|contact| usize::try_from(contact.calls / 2).ok())
+            .and_then(|contact| usize::try_from(contact.dial_count / 2).ok())
             .unwrap_or_default()
     }
 
@@ -271,21 +272,21 @@ impl Dialler {
     /// hello was refused or connections kept dropping.
     #[must_use]
     pub(crate) fn met_stranger(&self, peer: RelationshipId) -> bool {
-        self.wanted
+        self.contacts
             .get(&peer)
-            .is_some_and(|contact| contact.refusals > 0 || contact.brief > 1)
+            .is_some_and(|contact| contact.refusals > 0 || contact.brief_connections > 1)
     }
 
     /// Shortens the wait after a failure, because the end of a grant has to reach the peer. This
     /// lasts about forty minutes.
-    pub fn press(&mut self, peer: RelationshipId, running: Duration) {
-        if let Some(contact) = self.wanted.get_mut(&peer)
-            && contact.failures <= PRESSED_CALLS
-            && let Some(next) = contact.next
+    pub fn shorten_backoff(&mut self, peer: RelationshipId, running: Duration) {
+        if let Some(contact) = self.contacts.get_mut(&peer)
+            && contact.failures <= URGENT_DIALS_MAX
+            && let Some(next) = contact.next_dial
         {
             // A share of the wait is kept, and with it the jitter.
             let jitter = next.saturating_sub(running) / 16;
-            contact.next = Some(next.min(running + PRESSED + jitter));
+            contact.next_dial = Some(next.min(running + URGENT_BACKOFF + jitter));
         }
     }
 
@@ -297,46 +298,46 @@ impl Dialler {
 
     /// Whether a dial to this peer may start now.
     #[must_use]
-    pub(crate) fn has_room_for(&self, peer: RelationshipId) -> bool {
+    pub(crate) fn can_dial(&self, peer: RelationshipId) -> bool {
         self.dials.len() < DIALS_MAX && !self.is_dialling(peer)
     }
 
     /// Ends a dial, and returns its peer.
-    pub fn dialled(&mut self, outbound_id: OutboundId) -> Option<RelationshipId> {
+    pub fn finish_dial(&mut self, outbound_id: OutboundId) -> Option<RelationshipId> {
         self.dials.remove(&outbound_id)
     }
 
     /// Records a failed dial, and schedules the next after the backoff. While other peers wait for
     /// their turn, a peer that has had its dials is dropped instead.
-    pub fn failed(
+    pub fn record_failure(
         &mut self,
         peer: RelationshipId,
         problem: DialProblem,
         now: Now,
         rng: &mut dyn CryptoRng,
     ) {
-        if let Some(contact) = self.wanted.get_mut(&peer) {
+        if let Some(contact) = self.contacts.get_mut(&peer) {
             let wait = backoff(contact.failures, rng);
             contact.failures = contact.failures.saturating_add(1);
             contact.problem = Some((problem, now.wall));
             contact.visit = None;
-            contact.next = Some(now.running + wait);
-            if self.next_turn.is_some() && contact.failures >= CALLS_A_TURN {
-                self.wanted.remove(&peer);
+            contact.next_dial = Some(now.running + wait);
+            if self.next_turn.is_some() && contact.failures >= DIALS_PER_TURN {
+                self.contacts.remove(&peer);
             }
         }
     }
 
     /// Records that our hello was refused, which is also a failed dial.
-    pub fn refused(
+    pub fn record_refusal(
         &mut self,
         peer: RelationshipId,
         problem: DialProblem,
         now: Now,
         rng: &mut dyn CryptoRng,
     ) {
-        self.failed(peer, problem, now, rng);
-        if let Some(contact) = self.wanted.get_mut(&peer) {
+        self.record_failure(peer, problem, now, rng);
+        if let Some(contact) = self.contacts.get_mut(&peer) {
             contact.refusals = contact.refusals.saturating_add(1);
             contact.refused_since.get_or_insert(now.running);
         }
@@ -344,19 +345,24 @@ impl Dialler {
 
     /// Resets the backoff at the first denial. A company that was away for long may be back from a
     /// backup, and the next hello has the keys for that.
-    pub(crate) fn denied(&mut self, peer: RelationshipId, running: Duration) {
-        if let Some(contact) = self.wanted.get_mut(&peer)
+    pub(crate) fn record_denial(&mut self, peer: RelationshipId, running: Duration) {
+        if let Some(contact) = self.contacts.get_mut(&peer)
             && !contact.was_denied
         {
             contact.was_denied = true;
-            contact.start_over(running, running + FIRST);
+            contact.reset_backoff(running, running + BACKOFF_MIN);
         }
     }
 
     /// Records that a hello through a market failed, which is no refusal.
-    pub(crate) fn unanswered(&mut self, peer: RelationshipId, now: Now, rng: &mut dyn CryptoRng) {
-        self.failed(peer, DialProblem::Unreachable, now, rng);
-        if let Some(contact) = self.wanted.get_mut(&peer) {
+    pub(crate) fn record_unanswered_hello(
+        &mut self,
+        peer: RelationshipId,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+    ) {
+        self.record_failure(peer, DialProblem::Unreachable, now, rng);
+        if let Some(contact) = self.contacts.get_mut(&peer) {
             contact.unanswered = contact.unanswered.saturating_add(1);
         }
     }
@@ -364,7 +370,7 @@ impl Dialler {
     /// How many hellos in a row have failed, directly or through a market.
     #[must_use]
     pub(crate) fn failed_hellos(&self, peer: RelationshipId) -> u32 {
-        self.wanted.get(&peer).map_or(0, |contact| {
+        self.contacts.get(&peer).map_or(0, |contact| {
             contact.refusals.wrapping_add(contact.unanswered)
         })
     }
@@ -372,14 +378,16 @@ impl Dialler {
     /// How many hellos in a row the peer has refused.
     #[must_use]
     pub fn refusals(&self, peer: RelationshipId) -> u32 {
-        self.wanted.get(&peer).map_or(0, |contact| contact.refusals)
+        self.contacts
+            .get(&peer)
+            .map_or(0, |contact| contact.refusals)
     }
 
     /// For how long a peer has refused every hello.
     #[must_use]
     pub(crate) fn refused_for(&self, peer: RelationshipId, running: Duration) -> Duration {
         let since = self
-            .wanted
+            .contacts
             .get(&peer)
             .and_then(|contact| contact.refused_since);
         since.map_or(Duration::ZERO, |since| running.saturating_sub(since))
@@ -387,30 +395,30 @@ impl Dialler {
 
     /// The message id and time of the last failure to reach a peer.
     #[must_use]
-    pub fn problem(&self, peer: RelationshipId) -> Option<(&'static str, Timestamp)> {
-        let (problem, at) = self.wanted.get(&peer)?.problem?;
+    pub fn last_problem(&self, peer: RelationshipId) -> Option<(&'static str, Timestamp)> {
+        let (problem, at) = self.contacts.get(&peer)?.problem?;
         Some((problem.message_id(), at))
     }
 
     /// Records that the peer answered a hello, which suspends dialling it.
-    pub fn connected(&mut self, peer: RelationshipId) {
-        if let Some(contact) = self.wanted.get_mut(&peer) {
-            contact.next = None;
+    pub fn record_connection(&mut self, peer: RelationshipId) {
+        if let Some(contact) = self.contacts.get_mut(&peer) {
+            contact.next_dial = None;
         }
     }
 
     /// Records a successful sync, which resets the backoff.
-    pub fn reached(&mut self, peer: RelationshipId, running: Duration) {
-        if let Some(contact) = self.wanted.get_mut(&peer) {
-            contact.reached.get_or_insert(running);
-            contact.failures = contact.brief;
-            contact.calls = 0;
+    pub fn record_sync(&mut self, peer: RelationshipId, running: Duration) {
+        if let Some(contact) = self.contacts.get_mut(&peer) {
+            contact.synced_at.get_or_insert(running);
+            contact.failures = contact.brief_connections;
+            contact.dial_count = 0;
             contact.refusals = 0;
             contact.unanswered = 0;
             contact.refused_since = None;
             contact.was_denied = false;
             contact.problem = None;
-            contact.next = None;
+            contact.next_dial = None;
             contact.dismissal = None;
             contact.visit = None;
         }
@@ -418,38 +426,43 @@ impl Dialler {
 
     /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer
     /// may be refusing our entries.
-    pub fn lost(&mut self, peer: RelationshipId, running: Duration, rng: &mut dyn CryptoRng) {
-        let Some(contact) = self.wanted.get_mut(&peer) else {
+    pub fn record_disconnect(
+        &mut self,
+        peer: RelationshipId,
+        running: Duration,
+        rng: &mut dyn CryptoRng,
+    ) {
+        let Some(contact) = self.contacts.get_mut(&peer) else {
             return;
         };
-        if contact.next.is_some() {
+        if contact.next_dial.is_some() {
             return;
         }
 
-        let synced_at = contact.reached.take();
-        if synced_at.is_some_and(|since| running >= since + BRIEF) {
-            contact.brief = 0;
+        let synced_at = contact.synced_at.take();
+        if synced_at.is_some_and(|since| running >= since + BRIEF_CONNECTION) {
+            contact.brief_connections = 0;
             contact.failures = 0;
         } else {
-            contact.brief = contact.brief.saturating_add(1);
+            contact.brief_connections = contact.brief_connections.saturating_add(1);
         }
 
         // One dropped connection is retried soon. Repeated drops get the full backoff.
         let full_wait = backoff(contact.failures, rng);
-        let wait = if contact.brief > 1 {
+        let wait = if contact.brief_connections > 1 {
             full_wait
         } else {
             full_wait / 4
         };
-        contact.next = Some(running + wait);
+        contact.next_dial = Some(running + wait);
         contact.failures = contact.failures.saturating_add(1);
         contact.visit = None;
     }
 
     /// Records that the peer is about to disconnect, and expects us back after `wait`. Any later
     /// sync undoes this.
-    pub(crate) fn dismissed(&mut self, peer: RelationshipId, wait: Duration, now: Now) {
-        if let Some(contact) = self.wanted.get_mut(&peer) {
+    pub(crate) fn record_dismissal(&mut self, peer: RelationshipId, wait: Duration, now: Now) {
+        if let Some(contact) = self.contacts.get_mut(&peer) {
             contact.dismissal = Some(Now {
                 wall: now.wall.after(wait),
                 running: now.running + wait,
@@ -457,10 +470,14 @@ impl Dialler {
         }
     }
 
-    /// Called after [`Self::lost`]. If the peer dismissed us and has all our entries, the visit
-    /// replaces the backoff.
-    pub(crate) fn follow_dismissal(&mut self, peer: RelationshipId, has_all_entries: bool) {
-        if let Some(contact) = self.wanted.get_mut(&peer)
+    /// Called after [`Self::record_disconnect`]. If the peer dismissed us and has all our entries,
+    /// the visit replaces the backoff.
+    pub(crate) fn schedule_visit_if_dismissed(
+        &mut self,
+        peer: RelationshipId,
+        has_all_entries: bool,
+    ) {
+        if let Some(contact) = self.contacts.get_mut(&peer)
             && let Some(return_at) = contact.dismissal.take()
             && has_all_entries
         {
@@ -468,10 +485,10 @@ impl Dialler {
                 at: return_at.wall,
                 is_begun: false,
             });
-            *contact = Wanted {
-                next: Some(return_at.running),
+            *contact = Contact {
+                next_dial: Some(return_at.running),
                 visit,
-                ..Wanted::default()
+                ..Contact::default()
             };
         }
     }
@@ -480,13 +497,13 @@ impl Dialler {
     /// has failed.
     #[must_use]
     pub fn next_visit(&self, peer: RelationshipId) -> Option<Timestamp> {
-        Some(self.wanted.get(&peer)?.visit?.at)
+        Some(self.contacts.get(&peer)?.visit?.at)
     }
 
     /// When the first visit is due on the wall clock.
     #[must_use]
     pub(crate) fn first_visit(&self) -> Option<Timestamp> {
-        let visits = self.wanted.values().filter_map(|contact| contact.visit);
+        let visits = self.contacts.values().filter_map(|contact| contact.visit);
         visits
             .filter(|visit| !visit.is_begun)
             .map(|visit| visit.at)
@@ -495,10 +512,10 @@ impl Dialler {
 
     /// Schedules the dials of the visits that are due on the wall clock.
     pub(crate) fn begin_visits(&mut self, now: Now) {
-        for contact in self.wanted.values_mut() {
+        for contact in self.contacts.values_mut() {
             if let Some(visit) = contact.visit.as_mut().filter(|visit| visit.at <= now.wall) {
                 visit.is_begun = true;
-                contact.next = contact.next.map(|next| next.min(now.running));
+                contact.next_dial = contact.next_dial.map(|next| next.min(now.running));
             }
         }
     }
@@ -510,29 +527,34 @@ impl Dialler {
         if self.dials.len() >= DIALS_MAX {
             return None;
         }
-        self.wanted
+        self.contacts
             .values()
-            .filter_map(|contact| contact.next)
+            .filter_map(|contact| contact.next_dial)
             .chain(self.next_turn)
             .min()
     }
 }
 
-impl Wanted {
+impl Contact {
     /// Resets the backoff and schedules a dial. A dial that is due within a second is kept, which
     /// limits the rate.
-    fn start_over(&mut self, running: Duration, at: Duration) {
+    fn reset_backoff(&mut self, running: Duration, at: Duration) {
         self.failures = 0;
-        self.brief = 0;
-        if self.next.is_some_and(|next| next > running + FIRST) {
-            self.next = Some(at);
+        self.brief_connections = 0;
+        if self
+            .next_dial
+            .is_some_and(|next| next > running + BACKOFF_MIN)
+        {
+            self.next_dial = Some(at);
         }
     }
 }
 
 /// The wait after so many failures, with jitter between half and all of the interval.
 fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
-    let interval = FIRST.saturating_mul(1 << failures.min(9)).min(LONGEST);
+    let interval = BACKOFF_MIN
+        .saturating_mul(1 << failures.min(9))
+        .min(BACKOFF_MAX);
 
     let mut random = [0; 2];
     rng.fill_bytes(&mut random);
@@ -593,28 +615,28 @@ pub(super) mod tests {
 
         let peer = RelationshipId::from_bytes([1; 16]);
         let mut dialler = Dialler::default();
-        dialler.want(peer, Duration::ZERO);
+        dialler.add(peer, Duration::ZERO);
         for _ in 0..6 {
             let now = Now {
                 wall: Timestamp::default(),
                 running: Duration::ZERO,
             };
-            dialler.failed(peer, DialProblem::Unreachable, now, &mut rng);
+            dialler.record_failure(peer, DialProblem::Unreachable, now, &mut rng);
         }
         assert!(dialler.next_at().unwrap() >= Duration::from_secs(16));
 
         for in_order in [false, true] {
-            dialler.reached(peer, Duration::ZERO);
+            dialler.record_sync(peer, Duration::ZERO);
             assert_eq!(dialler.next_at(), None, "connected");
-            dialler.lost(peer, BRIEF, &mut rng);
-            assert!(dialler.next_at().unwrap() <= BRIEF + Duration::from_millis(250));
+            dialler.record_disconnect(peer, BRIEF_CONNECTION, &mut rng);
+            assert!(dialler.next_at().unwrap() <= BRIEF_CONNECTION + Duration::from_millis(250));
 
             for _ in 0..6 {
-                dialler.connected(peer);
+                dialler.record_connection(peer);
                 if in_order {
-                    dialler.reached(peer, Duration::ZERO);
+                    dialler.record_sync(peer, Duration::ZERO);
                 }
-                dialler.lost(peer, Duration::ZERO, &mut rng);
+                dialler.record_disconnect(peer, Duration::ZERO, &mut rng);
             }
             assert!(
                 dialler.next_at().unwrap() >= Duration::from_secs(4),
@@ -628,10 +650,10 @@ pub(super) mod tests {
         let mut rng = Counting(0);
         let peer = RelationshipId::from_bytes([1; 16]);
         let mut dialler = Dialler::default();
-        dialler.want(peer, Duration::ZERO);
+        dialler.add(peer, Duration::ZERO);
         let mut fails = |dialler: &mut Dialler, running| {
             assert_eq!(dialler.take_due(running), Some(peer));
-            dialler.failed(
+            dialler.record_failure(
                 peer,
                 DialProblem::Unreachable,
                 Now {
@@ -648,14 +670,14 @@ pub(super) mod tests {
             now += wait;
             wait = fails(&mut dialler, now);
         }
-        assert!(wait >= LONGEST / 2);
+        assert!(wait >= BACKOFF_MAX / 2);
 
-        now += FIRST;
-        dialler.hurry(peer, now);
+        now += BACKOFF_MIN;
+        dialler.dial_now(peer, now);
         for _ in 0..12 {
             let wait = fails(&mut dialler, now);
-            assert!((FIRST / 2..=FIRST).contains(&wait), "{wait:?}");
-            dialler.hurry(peer, now);
+            assert!((BACKOFF_MIN / 2..=BACKOFF_MIN).contains(&wait), "{wait:?}");
+            dialler.dial_now(peer, now);
             now += wait;
         }
     }
@@ -669,20 +691,26 @@ pub(super) mod tests {
             running: Duration::ZERO,
         };
         let mut dialler = Dialler::default();
-        dialler.want(peer, now.running);
+        dialler.add(peer, now.running);
         for call in 0..10 {
-            dialler.dialling(OutboundId(call), peer);
-            dialler.dialled(OutboundId(call));
-            dialler.failed(peer, DialProblem::Unreachable, now, &mut rng);
+            dialler.start_dial(OutboundId(call), peer);
+            dialler.finish_dial(OutboundId(call));
+            dialler.record_failure(peer, DialProblem::Unreachable, now, &mut rng);
         }
         assert_eq!(
-            (dialler.take_due(FIRST), dialler.turn_of(peer) % 2),
+            (
+                dialler.take_due(BACKOFF_MIN),
+                dialler.address_turn(peer) % 2
+            ),
             (None, 1)
         );
 
-        dialler.hurry_all(now.running, &mut rng);
+        dialler.reset_all_backoffs(now.running, &mut rng);
         assert_eq!(
-            (dialler.take_due(FIRST), dialler.turn_of(peer) % 2),
+            (
+                dialler.take_due(BACKOFF_MIN),
+                dialler.address_turn(peer) % 2
+            ),
             (Some(peer), 0)
         );
     }
@@ -691,9 +719,9 @@ pub(super) mod tests {
     fn a_dial_under_way_is_not_made_twice() {
         let peer = RelationshipId::from_bytes([1; 16]);
         let mut dialler = Dialler::default();
-        dialler.want(peer, Duration::ZERO);
+        dialler.add(peer, Duration::ZERO);
         assert_eq!(dialler.take_due(Duration::ZERO), Some(peer));
-        dialler.hurry(peer, Duration::ZERO);
+        dialler.dial_now(peer, Duration::ZERO);
         assert_eq!(dialler.take_due(Duration::ZERO), None);
     }
 
@@ -709,7 +737,7 @@ pub(super) mod tests {
         let peer = |number| RelationshipId::from_bytes([number; 16]);
         let mut dialler = Dialler::default();
         for number in 1..=5 {
-            dialler.want(peer(number), Duration::from_secs(60 - u64::from(number)));
+            dialler.add(peer(number), Duration::from_secs(60 - u64::from(number)));
         }
 
         for number in (1..=5).rev() {
@@ -724,17 +752,17 @@ pub(super) mod tests {
     fn so_many_are_called_at_once_and_the_next_one_when_a_call_is_over() {
         let mut dialler = Dialler::default();
         for number in 1..=20 {
-            dialler.want(RelationshipId::from_bytes([number; 16]), Duration::ZERO);
+            dialler.add(RelationshipId::from_bytes([number; 16]), Duration::ZERO);
         }
 
         let mut calls = 0;
         while let Some(peer) = dialler.take_due(Duration::ZERO) {
             calls += 1;
-            dialler.dialling(OutboundId(calls), peer);
+            dialler.start_dial(OutboundId(calls), peer);
         }
         assert_eq!(calls, DIALS_MAX as u64);
         assert_eq!(dialler.next_at(), None);
-        dialler.dialled(OutboundId(1));
+        dialler.finish_dial(OutboundId(1));
         assert!(dialler.take_due(Duration::ZERO).is_some());
     }
 
@@ -742,16 +770,16 @@ pub(super) mod tests {
     fn a_vendor_that_reached_as_many_as_it_keeps_in_mind_calls_the_next_one_and_a_person_keeps_its_own()
      {
         for (kind, most) in [
-            (NodeKind::Vendor, CONTACTS_MAX + 1),
+            (NodeKind::Company, CONTACTS_MAX + 1),
             (NodeKind::Person, CONTACTS_MAX),
         ] {
-            let mut dialler = Dialler::of(kind, Duration::ZERO);
+            let mut dialler = Dialler::new(kind, Duration::ZERO);
             let mut calls = 0;
             for number in 0..=CONTACTS_MAX as u128 {
                 let peer = RelationshipId::from_bytes(number.to_be_bytes());
-                dialler.want(peer, Duration::ZERO);
+                dialler.add(peer, Duration::ZERO);
                 calls += usize::from(dialler.take_due(Duration::ZERO).is_some());
-                dialler.reached(peer, Duration::ZERO);
+                dialler.record_sync(peer, Duration::ZERO);
             }
             assert_eq!(calls, most, "{kind:?}");
         }
@@ -767,14 +795,14 @@ pub(super) mod tests {
         let peers: Vec<_> = (0..=TURNS_MAX as u128)
             .map(|one| RelationshipId::from_bytes(one.to_be_bytes()))
             .collect();
-        let mut dialler = Dialler::of(NodeKind::Vendor, Duration::ZERO);
+        let mut dialler = Dialler::new(NodeKind::Company, Duration::ZERO);
 
         for first in [0, 1] {
             dialler.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
-            assert_eq!(dialler.turn_of(peers[0]), first);
+            assert_eq!(dialler.address_turn(peers[0]), first);
             for peer in &peers[..TURNS_MAX] {
-                dialler.failed(*peer, DialProblem::Unreachable, now, &mut rng);
-                dialler.failed(*peer, DialProblem::Unreachable, now, &mut rng);
+                dialler.record_failure(*peer, DialProblem::Unreachable, now, &mut rng);
+                dialler.record_failure(*peer, DialProblem::Unreachable, now, &mut rng);
             }
             dialler.take_turn(&peers[TURNS_MAX..], Duration::ZERO);
         }
@@ -785,14 +813,14 @@ pub(super) mod tests {
         let mut rng = Counting(0);
         let peer = RelationshipId::from_bytes([1; 16]);
         let mut dialler = Dialler::default();
-        dialler.want(peer, Duration::ZERO);
+        dialler.add(peer, Duration::ZERO);
         let now = Now {
             wall: Timestamp::default(),
             running: Duration::ZERO,
         };
-        dialler.failed(peer, DialProblem::Unreachable, now, &mut rng);
-        assert!(dialler.problem(peer).is_some());
-        dialler.reached(peer, Duration::ZERO);
-        assert_eq!(dialler.problem(peer), None);
+        dialler.record_failure(peer, DialProblem::Unreachable, now, &mut rng);
+        assert!(dialler.last_problem(peer).is_some());
+        dialler.record_sync(peer, Duration::ZERO);
+        assert_eq!(dialler.last_problem(peer), None);
     }
 }

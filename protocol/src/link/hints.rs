@@ -20,9 +20,9 @@ use crate::{
 };
 
 /// Relationships whose tags are computed in one step.
-const PAGE: usize = 250;
+const PAGE_SIZE: usize = 250;
 /// Relationships whose latest hint is remembered at once.
-const KEPT: usize = 4_096;
+const REMEMBERED_PEERS_MAX: usize = 4_096;
 
 /// The tags of the hints that our peers send to us.
 #[derive(Debug, Default)]
@@ -35,11 +35,11 @@ pub struct Hints {
     /// How far the tags of this hour are computed; none if all are.
     cursor: Option<Option<RelationshipId>>,
     /// When we last sent a hint to each peer.
-    sent: BTreeMap<RelationshipId, Duration>,
+    last_sent: BTreeMap<RelationshipId, Duration>,
     /// When we last acted on a hint from each peer.
-    followed: BTreeMap<RelationshipId, Duration>,
+    last_followed: BTreeMap<RelationshipId, Duration>,
     /// The expiry of the newest hint accepted from each peer, for detecting replays.
-    taken: BTreeMap<RelationshipId, Timestamp>,
+    newest_expiry: BTreeMap<RelationshipId, Timestamp>,
 }
 
 impl Hints {
@@ -57,12 +57,12 @@ impl Hints {
             return Ok(false);
         };
 
-        let page = Relationship::hint_keys(tx, cursor, PAGE)?;
+        let page = Relationship::scan_hint_keys(tx, cursor, PAGE_SIZE)?;
         for (id, row) in &page {
-            self.add(*id, &row.key.key(), row.side, hour);
+            self.add_tags(*id, &row.key.key(), row.side, hour);
         }
 
-        self.cursor = if page.len() < PAGE {
+        self.cursor = if page.len() < PAGE_SIZE {
             None
         } else {
             page.last().map(|(last, _)| Some(*last))
@@ -71,9 +71,9 @@ impl Hints {
     }
 
     /// Adds the tags of a relationship that is new, or has new keys.
-    pub fn learn(&mut self, relationship: &Relationship, tx: &Tx<'_>) {
+    pub fn add_relationship(&mut self, relationship: &Relationship, tx: &Tx<'_>) {
         if relationship.state != PeerState::Closed {
-            self.add(
+            self.add_tags(
                 relationship.id,
                 &relationship.hint_key(),
                 relationship.side,
@@ -82,7 +82,7 @@ impl Hints {
         }
     }
 
-    fn add(&mut self, id: RelationshipId, key: &SecretKey, side: Side, hour: u64) {
+    fn add_tags(&mut self, id: RelationshipId, key: &SecretKey, side: Side, hour: u64) {
         let sender = side.role().other();
         let current_tag = hint::tag(key, hour, sender);
         // A peer can trigger this for the same tags any number of times.
@@ -95,17 +95,16 @@ impl Hints {
         self.peers.push(id);
         self.tags.insert(current_tag, index);
         for other_hour in [hour.saturating_sub(1), hour + 1] {
-            self.tags
-                .insert(hint::tag(key, other_hour, sender), index);
+            self.tags.insert(hint::tag(key, other_hour, sender), index);
         }
     }
 
     /// The peer that sent a hint, if the hint is genuine, new and within the rate limit.
-    pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> StoreResult<Option<RelationshipId>> {
+    pub fn receive(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> StoreResult<Option<RelationshipId>> {
         let Some(hint) = hint::decode(bytes, tx.wall()) else {
             return Ok(None);
         };
-        let Some(id) = self.whose(hint.tag) else {
+        let Some(id) = self.find_sender(hint.tag) else {
             return Ok(None);
         };
 
@@ -114,39 +113,41 @@ impl Hints {
                 continue;
             };
             if hint.is_proved_by(&row.key.key()) {
-                let is_new = self.take_once(id, hint.expires, tx.wall());
-                let is_accepted = is_new && within_bounds(&mut self.followed, id, tx.now.running);
+                let is_new = self.record_if_new(id, hint.expires, tx.wall());
+                let is_accepted =
+                    is_new && pass_rate_limit(&mut self.last_followed, id, tx.now.running);
                 return Ok(is_accepted.then_some(id));
             }
         }
         Ok(None)
     }
 
-    fn whose(&self, tag: [u8; 16]) -> Option<RelationshipId> {
+    fn find_sender(&self, tag: [u8; 16]) -> Option<RelationshipId> {
         let index = usize::try_from(*self.tags.get(&tag)?).ok()?;
         Some(self.peers[index])
     }
 
     /// Remembers a hint until it expires. Returns whether it is newer than all earlier ones from
     /// this peer.
-    fn take_once(&mut self, id: RelationshipId, expires: Timestamp, now: Timestamp) -> bool {
-        if self.taken.len() >= KEPT {
-            self.taken.retain(|_, last| hint::is_fresh(*last, now));
+    fn record_if_new(&mut self, id: RelationshipId, expires: Timestamp, now: Timestamp) -> bool {
+        if self.newest_expiry.len() >= REMEMBERED_PEERS_MAX {
+            self.newest_expiry
+                .retain(|_, last| hint::is_fresh(*last, now));
         }
 
-        let is_new = match self.taken.get(&id) {
+        let is_new = match self.newest_expiry.get(&id) {
             Some(last) => expires > *last || !hint::is_fresh(*last, now),
-            None => self.taken.len() < KEPT,
+            None => self.newest_expiry.len() < REMEMBERED_PEERS_MAX,
         };
         if is_new {
-            self.taken.insert(id, expires);
+            self.newest_expiry.insert(id, expires);
         }
         is_new
     }
 
     /// Makes a hint for a peer that is not connected, unless it had one recently. Returns the topic
     /// and the bytes to publish.
-    pub fn send(
+    pub fn make_hint(
         &mut self,
         tx: &Tx<'_>,
         relationship: &Relationship,
@@ -154,15 +155,15 @@ impl Hints {
         // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the
         // same bytes from the same customer.
         let is_useless = relationship
-            .told_profile
+            .announced_profile
             .as_ref()
             .is_some_and(|profile| profile.addresses.is_empty());
-        if is_useless || !within_bounds(&mut self.sent, relationship.id, tx.now.running) {
+        if is_useless || !pass_rate_limit(&mut self.last_sent, relationship.id, tx.now.running) {
             return Ok(None);
         }
 
         let bytes = hint::encode(
-            &relationship.key_to_hint(tx)?,
+            &relationship.outgoing_hint_key(tx)?,
             relationship.side.role(),
             tx.wall(),
         );
@@ -172,7 +173,7 @@ impl Hints {
 
 /// Records a hint and returns `true`, unless the peer had one within [`HINT_EVERY`]. Older entries
 /// are evicted, so the table stays bounded.
-fn within_bounds(
+fn pass_rate_limit(
     last_hints: &mut BTreeMap<RelationshipId, Duration>,
     relationship: RelationshipId,
     running: Duration,
@@ -182,10 +183,10 @@ fn within_bounds(
         return false;
     }
 
-    if last_hints.len() >= KEPT {
+    if last_hints.len() >= REMEMBERED_PEERS_MAX {
         last_hints.retain(|_, at| is_recent(at));
     }
-    if last_hints.len() >= KEPT {
+    if last_hints.len() >= REMEMBERED_PEERS_MAX {
         return false;
     }
 
@@ -211,7 +212,7 @@ mod tests {
         ours.sees(|tx| {
             for _ in 0..100 {
                 for peer in &peers {
-                    hints.learn(&Relationship::load(tx, peer.ours).unwrap(), tx);
+                    hints.add_relationship(&Relationship::load(tx, peer.ours).unwrap(), tx);
                 }
             }
         });
@@ -241,7 +242,7 @@ mod tests {
                     Side::Scanner.role(),
                 );
                 assert_eq!(
-                    hints.whose(tag),
+                    hints.find_sender(tag),
                     is_known.then_some(peers[1].ours),
                     "{hours}"
                 );
@@ -262,20 +263,20 @@ mod tests {
         };
         ours.sees(|tx| while hints.refresh(tx).unwrap() {});
         let seen = ours.sees(|tx| honest(tx));
-        assert_eq!(ours.sees(|tx| hints.heard(tx, &seen).unwrap()), Some(id));
+        assert_eq!(ours.sees(|tx| hints.receive(tx, &seen).unwrap()), Some(id));
 
         ours.late += 2 * HINT_EVERY;
         ours.sees(|tx| {
-            assert_eq!(hints.heard(tx, &seen).unwrap(), None, "a replay");
+            assert_eq!(hints.receive(tx, &seen).unwrap(), None, "a replay");
             let mut forged = seen.clone();
             forged[18..26].copy_from_slice(&honest(tx)[18..26]);
             assert_eq!(
-                hints.heard(tx, &forged).unwrap(),
+                hints.receive(tx, &forged).unwrap(),
                 None,
                 "the same tag with a new expiry"
             );
             assert_eq!(
-                hints.heard(tx, &honest(tx)).unwrap(),
+                hints.receive(tx, &honest(tx)).unwrap(),
                 Some(id),
                 "the peer itself is still heard"
             );
@@ -288,17 +289,19 @@ mod tests {
         ours.sees(|tx| {
             let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
             relationship
-                .told_profile
+                .announced_profile
                 .insert(relationship.their_profile.clone())
                 .addresses
                 .clear();
-            assert_eq!(hints.send(tx, &relationship).unwrap(), None);
+            assert_eq!(hints.make_hint(tx, &relationship).unwrap(), None);
         });
     }
 
     #[test]
     fn each_peer_is_heard_however_many_there_are() {
-        let names: Vec<String> = (0..=PAGE).map(|number| format!("peer {number}")).collect();
+        let names: Vec<String> = (0..=PAGE_SIZE)
+            .map(|number| format!("peer {number}"))
+            .collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let (mut ours, peers) = Ours::with(Side::Inviter, &names, PeerState::Paired);
         let mut hints = Hints::default();
@@ -318,7 +321,7 @@ mod tests {
             let mailbox = (relationship.mailbox + 1) % hint::MAILBOXES;
             relationship.their_profile.mailbox = mailbox;
             let (topic, _) = hints
-                .send(tx, &relationship)
+                .make_hint(tx, &relationship)
                 .unwrap()
                 .expect("it is time for one");
             (topic, mailbox)

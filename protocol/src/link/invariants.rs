@@ -17,7 +17,7 @@ use crate::{
     peer::{
         case::Case,
         incarnation::Incarnation,
-        log::{OwnLog, TheirLog},
+        log::{OwnLog, PeerLog},
         relationship::Relationship,
     },
     sharing::{
@@ -26,7 +26,7 @@ use crate::{
     },
     step::{
         command::Direction,
-        short_id::ShownRow,
+        short_id::ShownIdRow,
         store::StoreResult,
         table::{EntryPart, Key, Table},
         tx::Tx,
@@ -40,13 +40,13 @@ use crate::{
 ///
 /// # Panics
 /// If the step would break an invariant.
-pub fn hold(tx: &Tx<'_>) -> StoreResult<()> {
+pub fn check_step(tx: &Tx<'_>) -> StoreResult<()> {
     for (key, is_put) in tx.written_keys() {
-        match Table::of(key.as_bytes()) {
-            Some(Table::OwnLogs) if is_put => own_log(tx, &key)?,
-            Some(Table::TheirLogs) if is_put => their_log(tx, &key)?,
-            Some(Table::Grants | Table::EndedGrants) => grant(tx, &key)?,
-            Some(Table::Flights) if is_put => flight(tx, &key)?,
+        match Table::from_key(key.as_bytes()) {
+            Some(Table::OwnLogs) if is_put => check_own_log(tx, &key)?,
+            Some(Table::TheirLogs) if is_put => check_peer_log(tx, &key)?,
+            Some(Table::Grants | Table::EndedGrants) => check_grant(tx, &key)?,
+            Some(Table::Flights) if is_put => check_payload(tx, &key)?,
             _ => {}
         }
     }
@@ -54,23 +54,26 @@ pub fn hold(tx: &Tx<'_>) -> StoreResult<()> {
 }
 
 /// Checks that our log to a peer never goes back, and is replaced only when it ends.
-fn own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
+fn check_own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(new) = tx.get::<OwnLog>(key)? else {
         return Ok(());
     };
-    let Some(old) = tx.before::<OwnLog>(key)? else {
+    let Some(old) = tx.get_committed::<OwnLog>(key)? else {
         return Ok(());
     };
 
     if old.log != new.log {
         assert!(
-            ended(tx, key, old.log)?,
+            has_log_just_ended(tx, key, old.log)?,
             "I4: our log to a peer became another"
         );
         assert!(new.acknowledged == 0, "I4: a peer has what we never wrote");
         return Ok(());
     }
-    assert!(new.next >= old.next, "I4: our own log went back");
+    assert!(
+        new.next_sequence >= old.next_sequence,
+        "I4: our own log went back"
+    );
     assert!(
         new.acknowledged >= old.acknowledged,
         "I4: what a peer has of our log went back"
@@ -80,24 +83,27 @@ fn own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 
 /// Checks that a peer's log and its head never go back, and that the log is replaced only when it
 /// ends.
-fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let Some(new) = tx.get::<TheirLog>(key)? else {
+fn check_peer_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
+    let Some(new) = tx.get::<PeerLog>(key)? else {
         return Ok(());
     };
-    let Some(old) = tx.before::<TheirLog>(key)? else {
+    let Some(old) = tx.get_committed::<PeerLog>(key)? else {
         return Ok(());
     };
 
     if old.log != new.log {
         assert!(
-            ended(tx, key, old.log)?,
+            has_log_just_ended(tx, key, old.log)?,
             "I4: a peer's log to us became another"
         );
         return Ok(());
     }
-    assert!(new.next >= old.next, "I4: a peer's log went back");
+    assert!(
+        new.next_sequence >= old.next_sequence,
+        "I4: a peer's log went back"
+    );
 
-    let height = |log: &TheirLog| log.head.map(|head| (head.sequence, head.at));
+    let height = |log: &PeerLog| log.head.map(|head| (head.sequence, head.at));
     assert!(
         height(&new) >= height(&old),
         "I4: the highest head of a peer went back"
@@ -106,17 +112,17 @@ fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 }
 
 /// Whether a log ended in this very step, which allows another to begin.
-fn ended(tx: &Tx<'_>, key: &Key, log: LogId) -> StoreResult<bool> {
+fn has_log_just_ended(tx: &Tx<'_>, key: &Key, log: LogId) -> StoreResult<bool> {
     let key = Key::incarnation(key.relationship_id());
     let lists_as_former = |row: Option<Incarnation>| {
         row.is_some_and(|row| row.former.iter().any(|former| former.log == log))
     };
-    Ok(lists_as_former(tx.get(&key)?) && !lists_as_former(tx.before(&key)?))
+    Ok(lists_as_former(tx.get(&key)?) && !lists_as_former(tx.get_committed(&key)?))
 }
 
 /// Checks that a grant's terms never change, and that its end and revocations are never undone.
-fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let Some(old) = tx.before::<Grant>(key)? else {
+fn check_grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
+    let Some(old) = tx.get_committed::<Grant>(key)? else {
         return Ok(());
     };
 
@@ -132,7 +138,7 @@ fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 
     for (old, new) in old.selectors.iter().zip(&new.selectors) {
         assert!(
-            old.taken_back.is_none() || new.taken_back.is_some(),
+            old.revoked_at.is_none() || new.revoked_at.is_some(),
             "I2: it is forgotten that a selector was taken back"
         );
     }
@@ -150,13 +156,13 @@ fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 }
 
 /// Checks that a payload belongs to an active grant of ours to this very peer.
-fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
+fn check_payload(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(row) = tx.get::<FlightRow>(key)? else {
         return Ok(());
     };
 
     if tx
-        .before::<FlightRow>(key)?
+        .get_committed::<FlightRow>(key)?
         .is_some_and(|old| old.grant == row.grant)
     {
         // The row is only being resealed. If its grant has expired, a later step withdraws the
@@ -166,9 +172,9 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 
     let log = LogId::from_bytes(key.first_id());
     let sequence = key.sequence();
-    let Some(ShownRow {
+    let Some(ShownIdRow {
         relationship: id, ..
-    }) = tx.get(&Key::grant_id(row.grant))?
+    }) = tx.get(&Key::shown_grant_id(row.grant))?
     else {
         panic!("I1: something is lent under no grant");
     };
@@ -177,7 +183,7 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
         .get::<OwnLog>(&Key::own_log(id))?
         .is_some_and(|own| own.log == log);
     if !is_log_to_holder || tx.has(&Key::entry(id.scope(log), sequence, EntryPart::Payload))? {
-        let grant = lends(tx, id, row.grant)?;
+        let grant = load_unrevoked_grant(tx, id, row.grant)?;
         assert!(
             is_log_to_holder && grant.relationship == id,
             "I3: what is lent to one peer would go to another"
@@ -191,7 +197,11 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 }
 
 /// Loads the grant under which a payload is sent, and checks that it is ours and not revoked.
-fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> StoreResult<Grant> {
+fn load_unrevoked_grant(
+    tx: &Tx<'_>,
+    relationship: RelationshipId,
+    id: GrantId,
+) -> StoreResult<Grant> {
     let grant = Grant::find(tx, relationship, id)?.expect("I1: something is lent under no grant");
     assert!(
         grant.direction == Direction::Given,
@@ -209,7 +219,7 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> StoreResult<
 ///
 /// # Panics
 /// If the payload was revoked, or is covered by no grant to this peer.
-pub(crate) fn may_leave(
+pub(crate) fn may_send_payload(
     tx: &Tx<'_>,
     relationship: &Relationship,
     sequence: u64,
@@ -218,20 +228,20 @@ pub(crate) fn may_leave(
         .get::<OwnLog>(&Key::own_log(relationship.id))?
         .expect("I3: something would leave in no log");
     if let Some(flight) = tx.get::<FlightRow>(&Key::flight(own.log, sequence))? {
-        let grant = lends(tx, relationship.id, flight.grant)?;
+        let grant = load_unrevoked_grant(tx, relationship.id, flight.grant)?;
         return Ok(grant.is_active(tx.wall()));
     }
 
     // Only these kinds of payloads need no grant.
     let peer = relationship.id;
     let entry = (own.log, sequence);
-    if parcel::is_part(tx, peer, entry)? || PeerWish::is_told_in(tx, peer, entry)? {
+    if parcel::is_part_entry(tx, peer, entry)? || PeerWish::is_open_wish_entry(tx, peer, entry)? {
         return Ok(relationship.frozen.is_none());
     }
     if let Some(is_linked) = devices::state_sent_in(tx, relationship, entry)? {
         return Ok(is_linked);
     }
-    if threads::is_said_in(tx, peer, sequence)? {
+    if threads::is_message_entry(tx, peer, sequence)? {
         // While values are paused, the reader may be a thief with a backup.
         return Ok(relationship.frozen.is_none() && relationship.doubts.paused_until.is_none());
     }

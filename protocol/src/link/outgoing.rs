@@ -5,42 +5,43 @@ use crate::{
     model::limits::{ENTRIES_PER_SYNC_MAX, LEASE_MAX},
     peer::{log, relationship::Relationship},
     step::{command::PeerState, store::StoreResult, tx::Tx},
-    wire::{body::Acknowledged, header::WireEntry, session::Sync},
+    wire::{body::Acknowledged, header::WireEntry, session::SyncMessage},
 };
 
 /// How many bytes of entries a message takes.
 #[derive(Clone, Copy)]
-pub(crate) struct Budget {
+pub(crate) struct EntryBudget {
     pub(crate) bytes: usize,
     /// Whether its first entry goes even if it is larger.
-    pub(crate) takes_one: bool,
+    pub(crate) allows_oversized_first: bool,
 }
 
 /// Our entries from `first` on, as many as fit.
-pub(crate) fn entries(
+pub(crate) fn load_entries(
     tx: &Tx<'_>,
     relationship: &Relationship,
     first: u64,
-    budget: Budget,
+    budget: EntryBudget,
 ) -> StoreResult<Vec<WireEntry>> {
-    let own = log::own(tx, relationship)?;
+    let own = log::load_own(tx, relationship)?;
     let mut entries = Vec::new();
     let mut bytes = 0;
-    for sequence in (first..own.next).take(ENTRIES_PER_SYNC_MAX) {
-        let Some(mut entry) = log::wire_entry(tx, relationship.id.scope(own.log), sequence)? else {
+    for sequence in (first..own.next_sequence).take(ENTRIES_PER_SYNC_MAX) {
+        let Some(mut entry) = log::load_wire_entry(tx, relationship.id.scope(own.log), sequence)?
+        else {
             break;
         };
 
         // A payload that may no longer be sent is dropped. The entry itself is still sent.
         if !entry.payload.is_empty()
             && (relationship.state == PeerState::Frozen
-                || !invariants::may_leave(tx, relationship, sequence)?)
+                || !invariants::may_send_payload(tx, relationship, sequence)?)
         {
             entry.payload.clear();
         }
 
         bytes += entry.size_bytes();
-        let is_exempt = entries.is_empty() && budget.takes_one;
+        let is_exempt = entries.is_empty() && budget.allows_oversized_first;
         if bytes > budget.bytes && !is_exempt {
             break;
         }
@@ -50,26 +51,26 @@ pub(crate) fn entries(
 }
 
 /// A message with these entries, our head, and how far we have the peer's log.
-pub(crate) fn sync(
+pub(crate) fn build_sync(
     tx: &Tx<'_>,
     relationship: &Relationship,
     entries: Vec<WireEntry>,
-) -> StoreResult<Sync> {
-    let their_log = log::theirs(tx, relationship)?;
+) -> StoreResult<SyncMessage> {
+    let their_log = log::load_peer(tx, relationship)?;
     let is_head_reliable = relationship.state == PeerState::Paired;
     let until = if is_head_reliable {
         tx.wall().after(LEASE_MAX)
     } else {
         tx.wall()
     };
-    Ok(Sync {
+    Ok(SyncMessage {
         heads: vec![log::sign_head(tx, relationship, until)?],
         have: vec![Acknowledged {
             log: their_log.log,
-            sequence: their_log.next - 1,
-            hash: their_log.last,
+            sequence: their_log.next_sequence - 1,
+            hash: their_log.last_hash,
         }],
         entries,
-        proof: log::receipt::proof(tx, relationship, &their_log)?,
+        proof: log::acknowledgement::load_proof(tx, relationship, &their_log)?,
     })
 }

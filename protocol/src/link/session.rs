@@ -2,25 +2,25 @@
 //! (`docs/PROTOCOL.md` §8).
 //!
 //! Nothing here is stored, and a session lives as long as its link. Each side has one sync request
-//! in flight at a time, and answers the other's whenever they come. [`Sessions::message`] builds a
-//! message after the commit that it depends on.
+//! in flight at a time, and answers the other's whenever they come. [`Sessions::build_message`]
+//! builds a message after the commit that it depends on.
 
+mod dismissal;
 mod handshake;
-mod leaving;
 
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_crypto::{MessageKind, ReplayWindow, SessionKeys};
 
+use self::dismissal::DismissalState;
+pub(crate) use self::dismissal::GuestKind;
 pub use self::handshake::Hello;
-pub(crate) use self::leaving::Guest;
-use self::leaving::Leaving;
 use crate::{
-    link::outgoing::{self, Budget},
+    link::outgoing::{self, EntryBudget},
     model::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
-        limits::{HEAD_ASKED_EVERY, USED_REPORTS_AT_ONCE},
+        limits::{HEAD_REQUEST_INTERVAL, USED_REPORTS_AT_ONCE},
         time::Timestamp,
     },
     peer::{incarnation::Incarnation, log, relationship::Relationship},
@@ -32,7 +32,7 @@ use crate::{
     wire::{
         dismissal::Dismissal,
         doubt::Objection,
-        session::{RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, Sync},
+        session::{RESTORE_GENERATION, Resumption, SessionAnswer, SessionRequest, SyncMessage},
     },
 };
 
@@ -45,7 +45,7 @@ const SYNC_BUDGET_BYTES: usize = 384 * 1024;
 const FIRST_BUDGET_BYTES: usize = 48 * 1024;
 
 /// Peers whose newest signed time is kept in memory.
-const HEARD_MAX: usize = 4_096;
+const PEER_TIMES_MAX: usize = 4_096;
 
 /// One live session.
 #[derive(Debug)]
@@ -61,17 +61,17 @@ pub struct Session {
     counter: u64,
     window: ReplayWindow,
     /// The other side showed that it holds the session's keys.
-    pub proved: bool,
+    pub is_authenticated: bool,
     /// A sync request of ours is in flight.
-    pub under_way: bool,
+    pub has_request_in_flight: bool,
     /// A sync request should be sent.
-    pub wanted: bool,
+    pub needs_request: bool,
     /// How far the other side has our log.
     pub have: u64,
     /// How far we sent it in this session.
     sent: u64,
     /// The value of `have` when our newest request was built.
-    had: u64,
+    have_at_request: u64,
     /// The peer has ended a pause, so entries that it refused just before are sent once more.
     is_pause_over: bool,
     /// The other side has sent its `have` in this session.
@@ -83,18 +83,18 @@ pub struct Session {
     /// one that we can rely on.
     pub lacks_head: bool,
     /// When we last signed a head here, on the monotonic clock.
-    pub renewed: Duration,
+    pub renewed_at: Duration,
     /// The peer's pairing is not confirmed yet.
     is_pending: bool,
     /// When it began, or the peer's session that it followed.
     since: Duration,
     /// It uses the restore keys, and carries nothing until a restored side has offered its new log.
-    pub resuming: bool,
+    pub is_resuming: bool,
     /// Choosing it closed other sessions, and the peer may have chosen one of those. Our next
     /// request finds out.
-    pub is_doubtful: bool,
+    pub is_unconfirmed: bool,
     /// Some of its entries were skipped because the disk was nearly full.
-    pub left_entries: bool,
+    pub has_skipped_entries: bool,
     /// Recent use reports, sent or delayed.
     reports: u32,
     /// If set, we send only this objection, ignore what arrives, and never treat it as the peer's
@@ -102,15 +102,15 @@ pub struct Session {
     pub objection: Option<Objection>,
     /// Another node offered to replace this one. An answer to our request with this counter or a
     /// later one shows that both exist.
-    challenged: Option<u64>,
+    challenge_counter: Option<u64>,
     /// How far we had the peer's log when our newest request was built. The real peer never answers
     /// with less.
-    pub floor: u64,
+    pub head_floor: u64,
     /// A request is to go out here, even if this is not the peer's newest session.
-    is_asked: bool,
+    has_forced_request: bool,
     /// It has been probed once, because entries came over another session.
     is_probed: bool,
-    leaving: Leaving,
+    dismissal: DismissalState,
 }
 
 /// All sessions, and the hellos that wait for an answer.
@@ -124,9 +124,10 @@ pub struct Sessions {
     requests: BTreeMap<OutboundId, (SessionRef, u64)>,
     /// The newest signed time of each peer in this run, and when it arrived. It outlives sessions,
     /// so that a clock that is turned back lengthens no lease by dropping a connection.
-    heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
-    /// The sessions that changed since the last [`Self::take_wanted`], which looks only at these.
-    stirred: Vec<SessionRef>,
+    peer_times: BTreeMap<RelationshipId, (Timestamp, Duration)>,
+    /// The sessions that changed since the last [`Self::take_due_requests`], which looks only at
+    /// these.
+    changed: Vec<SessionRef>,
     /// The sessions that were dropped since the last [`Self::take_ended`].
     ended: Vec<EndedSession>,
     /// Whether a full node evicts a session rather than refuse a peer. A company does, since
@@ -138,18 +139,18 @@ pub struct Sessions {
 impl Sessions {
     /// Marks a session whose other side has proved its keys as the one to use. `have` is how far
     /// the peer has acknowledged our log. Returns whether this was the first proof.
-    pub fn prove(&mut self, id: SessionRef, have: u64) -> bool {
+    pub fn mark_authenticated(&mut self, id: SessionRef, have: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
         };
 
-        self.stirred.push(id);
-        let is_first_proof = !session.proved;
-        session.proved = true;
+        self.changed.push(id);
+        let is_first_proof = !session.is_authenticated;
+        session.is_authenticated = true;
         if is_first_proof {
             session.have = have;
             session.sent = have;
-            if session.resuming {
+            if session.is_resuming {
                 // Holding the restore keys is not enough to displace the peer's session.
                 self.newest.entry(session.relationship).or_insert(id);
             } else {
@@ -162,13 +163,13 @@ impl Sessions {
     /// Returns a session, and marks it as changed.
     pub fn get_mut(&mut self, id: SessionRef) -> Option<&mut Session> {
         let session = self.live.get_mut(&id)?;
-        self.stirred.push(id);
+        self.changed.push(id);
         Some(session)
     }
 
     /// Returns the session that we use with a peer, and marks it as changed.
     pub(crate) fn newest_mut(&mut self, peer: RelationshipId) -> Option<&mut Session> {
-        self.get_mut(self.of(peer)?)
+        self.get_mut(self.newest(peer)?)
     }
 
     /// Whose session this is.
@@ -177,7 +178,7 @@ impl Sessions {
     }
 
     /// Notes that both sides have confirmed a pairing.
-    pub(crate) fn paired(&mut self, peer: RelationshipId) {
+    pub(crate) fn mark_paired(&mut self, peer: RelationshipId) {
         for session in self.live.values_mut() {
             if session.relationship == peer {
                 session.is_pending = false;
@@ -186,9 +187,9 @@ impl Sessions {
     }
 
     /// Asks for a sync request in this session.
-    pub fn want(&mut self, id: SessionRef) {
+    pub fn request_sync(&mut self, id: SessionRef) {
         if let Some(session) = self.get_mut(id) {
-            session.wanted = true;
+            session.needs_request = true;
         }
     }
 
@@ -198,7 +199,7 @@ impl Sessions {
         peer: RelationshipId,
     ) -> impl Iterator<Item = (&SessionRef, &mut Session)> {
         self.live.iter_mut().filter(move |(_, session)| {
-            session.relationship == peer && session.proved && !session.resuming
+            session.relationship == peer && session.is_authenticated && !session.is_resuming
         })
     }
 
@@ -215,22 +216,23 @@ impl Sessions {
 
     /// Called after an answer, when both sides have proved a session. If it is direct and the
     /// peer's newest, drops those through a market.
-    pub(crate) fn prefer_direct(&mut self, id: SessionRef) {
-        let Some(session) = self.live.get(&id).filter(|session| !session.resuming) else {
+    pub(crate) fn drop_detours(&mut self, id: SessionRef) {
+        let Some(session) = self.live.get(&id).filter(|session| !session.is_resuming) else {
             return;
         };
         let peer = session.relationship;
-        if !id.link.is_through_market() && self.of(peer) == Some(id) {
-            let is_detour =
-                |other: &Session| other.link.is_through_market() && other.proved && !other.resuming;
-            self.remove_all(|_, other| other.relationship == peer && is_detour(other));
+        if !id.link.is_through_market() && self.newest(peer) == Some(id) {
+            let is_detour = |other: &Session| {
+                other.link.is_through_market() && other.is_authenticated && !other.is_resuming
+            };
+            self.remove_where(|_, other| other.relationship == peer && is_detour(other));
         }
     }
 
     /// Checks that a connected peer is alive. If its node is gone, the request fails and the
     /// session ends.
     pub(crate) fn challenge(&mut self, peer: RelationshipId) {
-        let newest = self.of(peer);
+        let newest = self.newest(peer);
         let Some((&id, session)) = self
             .established(peer)
             .max_by_key(|(id, _)| Some(**id) == newest)
@@ -238,41 +240,45 @@ impl Sessions {
             return;
         };
 
-        session.challenged.get_or_insert(session.counter);
-        session.wanted = true;
+        session.challenge_counter.get_or_insert(session.counter);
+        session.needs_request = true;
         self.newest.insert(peer, id);
-        self.stirred.push(id);
+        self.changed.push(id);
     }
 
     /// Asks for a request in each established session of a peer that a filter picks. Two of them
     /// may lead to two copies of its home.
-    fn ask(&mut self, peer: RelationshipId, filter: impl Fn(SessionRef, &mut Session) -> bool) {
+    fn force_requests_where(
+        &mut self,
+        peer: RelationshipId,
+        filter: impl Fn(SessionRef, &mut Session) -> bool,
+    ) {
         let mut asked = Vec::new();
         for (id, session) in self.established(peer) {
             if filter(*id, session) {
-                session.is_asked = true;
+                session.has_forced_request = true;
                 asked.push(*id);
             }
         }
-        self.stirred.extend(asked);
+        self.changed.extend(asked);
     }
 
     /// Asks for a request in every session of a peer.
-    pub(crate) fn ask_all(&mut self, peer: RelationshipId) {
-        self.ask(peer, |_, _| true);
+    pub(crate) fn force_requests(&mut self, peer: RelationshipId) {
+        self.force_requests_where(peer, |_, _| true);
     }
 
     /// Asks for a request in the other sessions of this one's peer.
-    pub(crate) fn ask_others(&mut self, id: SessionRef) {
+    pub(crate) fn force_requests_in_others(&mut self, id: SessionRef) {
         if let Some(peer) = self.peer_of(id) {
-            self.ask(peer, |other, _| other != id);
+            self.force_requests_where(peer, |other, _| other != id);
         }
     }
 
-    /// Like [`Self::ask_others`], but at most once for each session.
+    /// Like [`Self::force_requests_in_others`], but at most once for each session.
     pub(crate) fn probe_others(&mut self, id: SessionRef) {
         if let Some(peer) = self.peer_of(id) {
-            self.ask(peer, |other, session| {
+            self.force_requests_where(peer, |other, session| {
                 other != id && !std::mem::replace(&mut session.is_probed, true)
             });
         }
@@ -280,26 +286,26 @@ impl Sessions {
 
     /// Ends a pending [`Self::challenge`] if the answer to this request meets it. Returns whether
     /// it did.
-    pub(crate) fn meets_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
+    pub(crate) fn take_met_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
         };
         session
-            .challenged
+            .challenge_counter
             .take_if(|first_counter| *first_counter <= counter)
             .is_some()
     }
 
     /// Sets a session aside: from here on it carries only this objection.
-    pub fn object(&mut self, id: SessionRef, objection: Objection) {
+    pub fn set_objection(&mut self, id: SessionRef, objection: Objection) {
         let Some(session) = self.live.get_mut(&id) else {
             return;
         };
 
         session.objection = Some(objection);
-        session.proved = false;
+        session.is_authenticated = false;
         let peer = session.relationship;
-        if self.of(peer) == Some(id) {
+        if self.newest(peer) == Some(id) {
             let other = self.established(peer).next().map(|(other, _)| *other);
             match other {
                 Some(other) => self.newest.insert(peer, other),
@@ -310,42 +316,44 @@ impl Sessions {
 
     /// The authenticated session that we use with a peer, if it is connected.
     #[must_use]
-    pub fn of(&self, relationship: RelationshipId) -> Option<SessionRef> {
+    pub fn newest(&self, relationship: RelationshipId) -> Option<SessionRef> {
         self.newest.get(&relationship).copied()
     }
 
     /// Since when our request to a connected peer has been without an answer; none if no request is
     /// under way.
     #[must_use]
-    pub(crate) fn waits_since(&self, relationship: RelationshipId) -> Option<Duration> {
+    pub(crate) fn unanswered_since(&self, relationship: RelationshipId) -> Option<Duration> {
         self.live
-            .get(&self.of(relationship)?)
-            .filter(|session| session.under_way)
-            .map(|session| session.renewed)
+            .get(&self.newest(relationship)?)
+            .filter(|session| session.has_request_in_flight)
+            .map(|session| session.renewed_at)
     }
 
     /// Whether a peer is connected.
     #[must_use]
-    pub(crate) fn is_live(&self, relationship: RelationshipId) -> bool {
+    pub(crate) fn is_connected(&self, relationship: RelationshipId) -> bool {
         self.newest.contains_key(&relationship)
     }
 
     /// How many peers are connected.
     #[must_use]
-    pub fn online(&self) -> usize {
+    pub fn connected_count(&self) -> usize {
         self.newest.len()
     }
 
     /// The relationships with a live session.
     #[must_use]
-    pub fn relationships(&self) -> Vec<RelationshipId> {
+    pub fn connected_peers(&self) -> Vec<RelationshipId> {
         self.newest.keys().copied().collect()
     }
 
     /// Counts a use report, and returns whether it may go to the peer now: the peer is connected,
     /// and has had few lately.
-    pub fn takes_report(&mut self, relationship: RelationshipId) -> bool {
-        let session = self.of(relationship).and_then(|id| self.live.get_mut(&id));
+    pub fn admit_report(&mut self, relationship: RelationshipId) -> bool {
+        let session = self
+            .newest(relationship)
+            .and_then(|id| self.live.get_mut(&id));
         session.is_some_and(|session| {
             session.reports = session.reports.saturating_add(1);
             session.reports <= USED_REPORTS_AT_ONCE
@@ -353,8 +361,11 @@ impl Sessions {
     }
 
     /// Starts a new hour of use reports. If any were delayed in the last one, batching continues.
-    pub fn count_reports_anew(&mut self, relationship: RelationshipId) {
-        if let Some(session) = self.of(relationship).and_then(|id| self.live.get_mut(&id)) {
+    pub fn reset_report_count(&mut self, relationship: RelationshipId) {
+        if let Some(session) = self
+            .newest(relationship)
+            .and_then(|id| self.live.get_mut(&id))
+        {
             session.reports = if session.reports > USED_REPORTS_AT_ONCE {
                 USED_REPORTS_AT_ONCE
             } else {
@@ -365,10 +376,10 @@ impl Sessions {
 
     /// The links of sessions with skipped entries. The peer resends those only in a new session.
     #[must_use]
-    pub(crate) fn with_entries_left(&self) -> Vec<Link> {
+    pub(crate) fn links_with_skipped_entries(&self) -> Vec<Link> {
         self.live
             .values()
-            .filter(|session| session.left_entries)
+            .filter(|session| session.has_skipped_entries)
             .map(|session| session.link)
             .collect()
     }
@@ -379,7 +390,7 @@ impl Sessions {
             relationship,
             link,
             renew_every,
-            proved,
+            is_authenticated: proved,
             ..
         }) = self.live.remove(&id)
         else {
@@ -394,27 +405,31 @@ impl Sessions {
             let other = self
                 .live
                 .iter_mut()
-                .find(|(_, other)| other.relationship == relationship && other.proved);
+                .find(|(_, other)| other.relationship == relationship && other.is_authenticated);
             if let Some((other, session)) = other {
                 session.renew_every = renew_every;
                 let other = *other;
-                self.stirred.push(other);
+                self.changed.push(other);
                 self.newest.insert(relationship, other);
             }
         }
 
         // Messages in flight in this session may be lost. A request in the remaining one shows what
         // has to be resent.
-        if proved && let Some(remaining) = self.of(relationship).and_then(|id| self.get_mut(id)) {
-            remaining.wanted = true;
+        if proved && let Some(remaining) = self.newest(relationship).and_then(|id| self.get_mut(id))
+        {
+            remaining.needs_request = true;
         }
 
-        let gone = (was_newest && !self.is_live(relationship)).then_some(relationship);
-        self.ended.push(EndedSession { link, gone });
+        let gone = (was_newest && !self.is_connected(relationship)).then_some(relationship);
+        self.ended.push(EndedSession {
+            link,
+            disconnected_peer: gone,
+        });
     }
 
     /// Drops the sessions that a filter picks. Returns whether there were any.
-    fn remove_all(&mut self, filter: impl Fn(SessionRef, &Session) -> bool) -> bool {
+    fn remove_where(&mut self, filter: impl Fn(SessionRef, &Session) -> bool) -> bool {
         let ids: Vec<_> = self
             .live
             .iter()
@@ -434,7 +449,7 @@ impl Sessions {
 
     /// Drops all sessions and hellos of a closed link. Returns the peers that had not answered our
     /// hello.
-    pub fn link_down(&mut self, link: Link) -> Vec<RelationshipId> {
+    pub fn remove_link(&mut self, link: Link) -> Vec<RelationshipId> {
         let hellos = self
             .hellos
             .values()
@@ -442,8 +457,8 @@ impl Sessions {
             .map(|hello| hello.relationship);
         let mut unreached: Vec<RelationshipId> = hellos.collect();
         self.hellos.retain(|_, hello| hello.link != link);
-        self.remove_all(|_, session| session.link == link);
-        unreached.retain(|id| !self.is_coming(*id));
+        self.remove_where(|_, session| session.link == link);
+        unreached.retain(|id| !self.is_connected_or_connecting(*id));
         unreached
     }
 
@@ -451,9 +466,10 @@ impl Sessions {
     /// `except` is given, unauthenticated sessions do not count. Otherwise a replayed hello would
     /// keep the link open, and the peer would never learn that its session is gone.
     #[must_use]
-    pub(crate) fn is_used(&self, link: Link, except: Option<RelationshipId>) -> bool {
+    pub(crate) fn uses_link(&self, link: Link, except: Option<RelationshipId>) -> bool {
         let has_session = self.live.values().any(|session| {
-            let counts = except.is_none() || session.proved || session.objection.is_some();
+            let counts =
+                except.is_none() || session.is_authenticated || session.objection.is_some();
             counts && session.link == link && Some(session.relationship) != except
         });
         let has_hello = self
@@ -466,21 +482,21 @@ impl Sessions {
     /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count
     /// before its first message, since a replay must not stop us from dialling.
     #[must_use]
-    pub(crate) fn is_coming(&self, relationship: RelationshipId) -> bool {
-        self.is_live(relationship) || self.is_greeting(relationship)
+    pub(crate) fn is_connected_or_connecting(&self, relationship: RelationshipId) -> bool {
+        self.is_connected(relationship) || self.has_pending_hello(relationship)
     }
 
     /// Drops all sessions and hellos of a peer.
-    pub(crate) fn drop_peer(&mut self, relationship: RelationshipId) {
+    pub(crate) fn remove_peer(&mut self, relationship: RelationshipId) {
         self.hellos
             .retain(|_, hello| hello.relationship != relationship);
-        self.remove_all(|_, session| session.relationship == relationship);
+        self.remove_where(|_, session| session.relationship == relationship);
     }
 
     /// The sessions that should send a sync request now, with peer and link. Each has at most one
     /// in flight.
-    pub(crate) fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
-        let mut changed = std::mem::take(&mut self.stirred);
+    pub(crate) fn take_due_requests(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
+        let mut changed = std::mem::take(&mut self.changed);
         changed.sort_unstable();
         changed.dedup();
 
@@ -491,11 +507,11 @@ impl Sessions {
             };
 
             let is_newest = self.newest.get(&session.relationship) == Some(&id);
-            let needs_request = session.is_asked || (session.wanted && is_newest);
-            if needs_request && !session.under_way {
-                session.wanted = false;
-                session.is_asked = false;
-                session.under_way = true;
+            let needs_request = session.has_forced_request || (session.needs_request && is_newest);
+            if needs_request && !session.has_request_in_flight {
+                session.needs_request = false;
+                session.has_forced_request = false;
+                session.has_request_in_flight = true;
                 due.push((id, session.relationship, session.link));
             }
         }
@@ -506,16 +522,16 @@ impl Sessions {
     pub(crate) fn take_request(&mut self, outbound_id: OutboundId) -> Option<(SessionRef, u64)> {
         let (id, counter) = self.requests.remove(&outbound_id)?;
         if let Some(session) = self.live.get_mut(&id) {
-            session.under_way = false;
-            self.stirred.push(id);
+            session.has_request_in_flight = false;
+            self.changed.push(id);
         }
         Some((id, counter))
     }
 
     /// The relationship of a proved session on this link, if there is one.
     #[must_use]
-    pub(crate) fn at_link(&self, link: Link) -> Option<RelationshipId> {
-        let proved = |session: &&Session| session.link == link && session.proved;
+    pub(crate) fn peer_at_link(&self, link: Link) -> Option<RelationshipId> {
+        let proved = |session: &&Session| session.link == link && session.is_authenticated;
         self.live
             .values()
             .find(proved)
@@ -524,7 +540,7 @@ impl Sessions {
 
     /// The link over which this request was sent.
     #[must_use]
-    pub(crate) fn link_of(&self, outbound_id: OutboundId) -> Option<Link> {
+    pub(crate) fn link_of_request(&self, outbound_id: OutboundId) -> Option<Link> {
         let (id, _) = self.requests.get(&outbound_id)?;
         self.live.get(id).map(|session| session.link)
     }
@@ -570,12 +586,12 @@ impl Sessions {
 
     /// Makes a restore session an ordinary one after the peer's offer, and drops the peer's other
     /// sessions. `own_log_began` says that our log is new too, so the peer has none of it.
-    pub fn resumed(&mut self, id: SessionRef, own_log_began: bool) {
+    pub fn finish_resuming(&mut self, id: SessionRef, own_log_began: bool) {
         let Some(session) = self.live.get_mut(&id) else {
             return;
         };
 
-        session.resuming = false;
+        session.is_resuming = false;
         if own_log_began {
             session.have = 0;
             session.sent = 0;
@@ -586,9 +602,9 @@ impl Sessions {
         self.hellos
             .retain(|_, hello| hello.relationship != relationship);
         let had_others =
-            self.remove_all(|other, session| other != id && session.relationship == relationship);
+            self.remove_where(|other, session| other != id && session.relationship == relationship);
         if let Some(session) = self.live.get_mut(&id) {
-            session.is_doubtful = had_others;
+            session.is_unconfirmed = had_others;
         }
         self.newest.insert(relationship, id);
     }
@@ -601,7 +617,7 @@ impl Sessions {
     ///
     /// # Errors
     /// `StoreFault` if the store fails or is damaged.
-    pub fn message(
+    pub fn build_message(
         &mut self,
         tx: &mut Tx<'_>,
         id: SessionRef,
@@ -651,7 +667,7 @@ impl Sessions {
     /// Records how far the peer has our log, whose next entry will have the sequence `next`.
     /// Returns whether to send more. Entries that it received but did not accept are resent only
     /// after it has made progress.
-    pub fn acknowledged(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
+    pub fn record_acknowledgement(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
         };
@@ -670,11 +686,11 @@ impl Sessions {
         let mut has_more = session.sent + 1 < next;
         session.have = session.have.max(have);
         has_more |= has_progressed && session.have + 1 < next;
-        if !session.under_way && session.sent > session.have {
+        if !session.has_request_in_flight && session.sent > session.have {
             // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived
             // out of order. If not, it accepts none for now, and sending more would never end.
             has_more = has_progressed
-                || session.have > session.had
+                || session.have > session.have_at_request
                 || std::mem::take(&mut session.is_pause_over);
             session.sent = session.have;
         }
@@ -682,54 +698,65 @@ impl Sessions {
     }
 
     /// Resends the entries that a peer did not accept while it had paused us.
-    pub fn pause_ended(&mut self, relationship: RelationshipId) {
-        if let Some(session) = self.of(relationship).and_then(|id| self.live.get_mut(&id)) {
+    pub fn resend_after_pause(&mut self, relationship: RelationshipId) {
+        if let Some(session) = self
+            .newest(relationship)
+            .and_then(|id| self.live.get_mut(&id))
+        {
             session.is_pause_over = true;
-            session.wanted = true;
+            session.needs_request = true;
         }
     }
 
     /// Records the time of the head that we rely on. It goes back when a longer log comes from a
     /// corrected clock.
-    pub fn heard(&mut self, relationship: RelationshipId, at: Timestamp, running: Duration) {
+    pub fn record_peer_time(
+        &mut self,
+        relationship: RelationshipId,
+        at: Timestamp,
+        running: Duration,
+    ) {
         let recorded = self
-            .heard
+            .peer_times
             .get(&relationship)
             .map(|(signed_at, _)| *signed_at);
         if recorded == Some(at) {
             return;
         }
 
-        if recorded.is_none() && self.heard.len() >= HEARD_MAX {
+        if recorded.is_none() && self.peer_times.len() >= PEER_TIMES_MAX {
             // The peer whose time is the oldest is evicted. Its stored head still applies.
-            let oldest = self.heard.iter().min_by_key(|(_, (_, received))| *received);
+            let oldest = self
+                .peer_times
+                .iter()
+                .min_by_key(|(_, (_, received))| *received);
             if let Some((&oldest, _)) = oldest {
-                self.heard.remove(&oldest);
+                self.peer_times.remove(&oldest);
             }
         }
-        self.heard.insert(relationship, (at, running));
+        self.peer_times.insert(relationship, (at, running));
     }
 
     /// A lower bound on a peer's time: its newest signed time, plus the time elapsed since.
     #[must_use]
-    pub(crate) fn time_at_least(
+    pub(crate) fn peer_time(
         &self,
         relationship: RelationshipId,
         running: Duration,
     ) -> Option<Timestamp> {
-        let (signed_at, received) = self.heard.get(&relationship)?;
+        let (signed_at, received) = self.peer_times.get(&relationship)?;
         Some(signed_at.after(running.saturating_sub(*received)))
     }
 
     /// Requests a sync in each session whose head is due for renewal. Returns when the next is due.
-    pub fn renew(&mut self, running: Duration) -> Option<Duration> {
+    pub fn request_due_renewals(&mut self, running: Duration) -> Option<Duration> {
         let mut next: Option<Duration> = None;
         for id in self.newest.values() {
             let Some(session) = self.live.get_mut(id) else {
                 continue;
             };
 
-            let ask_interval = session.lacks_head.then_some(HEAD_ASKED_EVERY);
+            let ask_interval = session.lacks_head.then_some(HEAD_REQUEST_INTERVAL);
             let Some(interval) = [session.renew_every, ask_interval]
                 .into_iter()
                 .flatten()
@@ -738,10 +765,10 @@ impl Sessions {
                 continue;
             };
 
-            let mut due = session.renewed + interval;
+            let mut due = session.renewed_at + interval;
             if due <= running {
-                session.wanted = true;
-                self.stirred.push(*id);
+                session.needs_request = true;
+                self.changed.push(*id);
                 due = running + interval;
             }
             next = Some(next.map_or(due, |next| next.min(due)));
@@ -756,7 +783,7 @@ pub struct EndedSession {
     /// The link that carried it.
     pub link: Link,
     /// The peer, if this was its last session.
-    pub gone: Option<RelationshipId>,
+    pub disconnected_peer: Option<RelationshipId>,
 }
 
 impl Session {
@@ -768,33 +795,33 @@ impl Session {
         relationship: &Relationship,
         answers: Option<u64>,
     ) -> StoreResult<Vec<u8>> {
-        let own_log = log::own(tx, relationship)?;
-        let their_log = log::theirs(tx, relationship)?;
+        let own_log = log::load_own(tx, relationship)?;
+        let their_log = log::load_peer(tx, relationship)?;
         let uses_restore_keys = self.generation == RESTORE_GENERATION;
         let incarnation = if uses_restore_keys {
-            Incarnation::of(tx, relationship)?
+            Incarnation::load(tx, relationship)?
         } else {
             None
         };
-        let are_we_restored = incarnation.as_ref().is_some_and(Incarnation::waits);
+        let are_we_restored = incarnation.as_ref().is_some_and(Incarnation::awaits_peer);
 
         let first = self.have.max(self.sent) + 1;
-        let is_silent = (self.resuming && !are_we_restored) || self.objection.is_some();
+        let is_silent = (self.is_resuming && !are_we_restored) || self.objection.is_some();
         let entries = if is_silent {
             Vec::new()
         } else {
-            outgoing::entries(tx, relationship, first, self.entry_budget(first, answers))?
+            outgoing::load_entries(tx, relationship, first, self.entry_budget(first, answers))?
         };
 
         self.sent = first - 1 + entries.len() as u64;
-        let mut sync = outgoing::sync(tx, relationship, entries)?;
-        self.renewed = tx.now.running;
+        let mut sync = outgoing::build_sync(tx, relationship, entries)?;
+        self.renewed_at = tx.now.running;
         if answers.is_none() {
-            self.had = self.have;
-            self.floor = if uses_restore_keys {
+            self.have_at_request = self.have;
+            self.head_floor = if uses_restore_keys {
                 0
             } else {
-                their_log.next - 1
+                their_log.next_sequence - 1
             };
         }
 
@@ -809,31 +836,31 @@ impl Session {
             // An acknowledgement of an ended log would mean nothing.
             sync.have.clear();
             sync.proof.clear();
-        } else if self.resuming {
-            sync = Sync::nothing();
+        } else if self.is_resuming {
+            sync = SyncMessage::empty();
         }
         let offer = match incarnation {
-            Some(incarnation) if are_we_restored || !self.resuming => {
+            Some(incarnation) if are_we_restored || !self.is_resuming => {
                 incarnation.offer(own_log.log)
             }
             _ => None,
         };
-        Ok(Resumption::of(offer, sync).encode())
+        Ok(Resumption::new(offer, sync).encode())
     }
 
     /// The budget of a message whose entries start at the sequence `first`. One entry may exceed
     /// it, but in the session's first request only a log's first entry may.
-    fn entry_budget(&self, first: u64, answers: Option<u64>) -> Budget {
+    fn entry_budget(&self, first: u64, answers: Option<u64>) -> EntryBudget {
         let is_first_request = answers.is_none() && !self.has_peer_position;
         if is_first_request {
-            Budget {
+            EntryBudget {
                 bytes: FIRST_BUDGET_BYTES,
-                takes_one: first == 1,
+                allows_oversized_first: first == 1,
             }
         } else {
-            Budget {
+            EntryBudget {
                 bytes: SYNC_BUDGET_BYTES,
-                takes_one: true,
+                allows_oversized_first: true,
             }
         }
     }
@@ -845,7 +872,7 @@ impl Session {
         if objection.is_some() || dismissal.is_some() {
             return Ok(Resumption {
                 offer: None,
-                sync: Sync::nothing(),
+                sync: SyncMessage::empty(),
                 objection,
                 dismissal,
             });
@@ -854,7 +881,7 @@ impl Session {
         let message = if self.generation == RESTORE_GENERATION {
             Resumption::decode(plain)
         } else {
-            Sync::decode(plain).map(|sync| Resumption::of(None, sync))
+            SyncMessage::decode(plain).map(|sync| Resumption::new(None, sync))
         };
         let message = message.map_err(|_| Misbehaviour::Malformed)?;
         if message.sync.is_within_limits() {

@@ -11,50 +11,50 @@ use crate::model::id::RelationshipId;
 const DAY: Duration = Duration::from_secs(86_400);
 const MIB: u32 = 1 << 20;
 /// How many times more a byte costs while the share of all is spent.
-const SCARCE: u32 = 64;
+const SCARCITY_FACTOR: u32 = 64;
 
 /// The bytes that may be sent at once, and then each day.
 #[derive(Clone, Copy, Debug)]
 struct Rate {
-    at_once: u32,
-    a_day: u32,
+    burst_bytes: u32,
+    bytes_per_day: u32,
 }
 
 impl Rate {
     /// The time in which these bytes are earned.
     fn cost(self, bytes: u32) -> Duration {
-        DAY * bytes / self.a_day
+        DAY * bytes / self.bytes_per_day
     }
 }
 
 /// The rates for one peer and for all.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rates {
-    each: Rate,
-    all: Rate,
+    per_peer: Rate,
+    total: Rate,
 }
 
 /// Sessions, of the 192 MiB of frames that a market allows a day. Ten years of a bank's records fit
 /// at once.
-pub(crate) const FRAMES: Rates = Rates {
-    each: Rate {
-        at_once: 32 * MIB,
-        a_day: 16 * MIB,
+pub(crate) const FRAME_RATES: Rates = Rates {
+    per_peer: Rate {
+        burst_bytes: 32 * MIB,
+        bytes_per_day: 16 * MIB,
     },
-    all: Rate {
-        at_once: 64 * MIB,
-        a_day: 48 * MIB,
+    total: Rate {
+        burst_bytes: 64 * MIB,
+        bytes_per_day: 48 * MIB,
     },
 };
 /// Kept messages, of the 64 MiB a day that frames can't take.
-pub(crate) const KEPT: Rates = Rates {
-    each: Rate {
-        at_once: 4 * MIB,
-        a_day: 17 * MIB,
+pub(crate) const KEPT_MESSAGE_RATES: Rates = Rates {
+    per_peer: Rate {
+        burst_bytes: 4 * MIB,
+        bytes_per_day: 17 * MIB,
     },
-    all: Rate {
-        at_once: 12 * MIB,
-        a_day: 28 * MIB,
+    total: Rate {
+        burst_bytes: 12 * MIB,
+        bytes_per_day: 28 * MIB,
     },
 };
 
@@ -62,45 +62,45 @@ pub(crate) const KEPT: Rates = Rates {
 #[derive(Debug)]
 pub(crate) struct Shares {
     rates: Rates,
-    each: BTreeMap<RelationshipId, Duration>,
-    all: Duration,
+    spent_until: BTreeMap<RelationshipId, Duration>,
+    total_spent_until: Duration,
 }
 
 impl Shares {
     pub(crate) const fn new(rates: Rates) -> Self {
         Self {
             rates,
-            each: BTreeMap::new(),
-            all: Duration::ZERO,
+            spent_until: BTreeMap::new(),
+            total_spent_until: Duration::ZERO,
         }
     }
 
     /// Counts what was sent to a peer.
     pub(crate) fn charge(&mut self, peer: RelationshipId, bytes: usize, running: Duration) {
-        let Rates {
-            each: per_peer,
-            all: total,
-        } = self.rates;
+        let Rates { per_peer, total } = self.rates;
         let bytes = u32::try_from(bytes).expect("a message has a megabyte or two");
-        let is_total_spent = self.all > running + total.cost(total.at_once);
-        let price = if is_total_spent { SCARCE } else { 1 };
-        self.all = self.all.max(running) + total.cost(bytes);
+        let is_total_spent = self.total_spent_until > running + total.cost(total.burst_bytes);
+        let price = if is_total_spent { SCARCITY_FACTOR } else { 1 };
+        self.total_spent_until = self.total_spent_until.max(running) + total.cost(bytes);
 
         // Shares that have refilled are dropped each time that the map doubles.
-        if self.each.len().is_power_of_two() && !self.each.contains_key(&peer) {
-            self.each.retain(|_, spent_until| *spent_until > running);
+        if self.spent_until.len().is_power_of_two() && !self.spent_until.contains_key(&peer) {
+            self.spent_until
+                .retain(|_, spent_until| *spent_until > running);
         }
 
-        let spent_until = self.each.entry(peer).or_default();
+        let spent_until = self.spent_until.entry(peer).or_default();
         *spent_until = running.max(*spent_until) + per_peer.cost(bytes) * price;
     }
 
     /// From when more may be sent to this peer, on the monotonic clock.
     pub(crate) fn free_at(&self, peer: RelationshipId) -> Duration {
-        let burst = self.rates.each.cost(self.rates.each.at_once);
-        self.each.get(&peer).map_or(Duration::ZERO, |spent_until| {
-            spent_until.saturating_sub(burst)
-        })
+        let burst = self.rates.per_peer.cost(self.rates.per_peer.burst_bytes);
+        self.spent_until
+            .get(&peer)
+            .map_or(Duration::ZERO, |spent_until| {
+                spent_until.saturating_sub(burst)
+            })
     }
 }
 
@@ -110,9 +110,10 @@ mod tests {
 
     #[test]
     fn fifty_greedy_peers_stay_within_a_markets_day_and_a_modest_one_is_still_served() {
-        for (rates, message_bytes, allowed_bytes) in
-            [(FRAMES, 256 << 10, 192 << 20), (KEPT, 128 << 10, 64 << 20)]
-        {
+        for (rates, message_bytes, allowed_bytes) in [
+            (FRAME_RATES, 256 << 10, 192 << 20),
+            (KEPT_MESSAGE_RATES, 128 << 10, 64 << 20),
+        ] {
             let mut shares = Shares::new(rates);
             let mut sent_bytes = 0;
             let peer = |number: u8| RelationshipId::from_bytes([number; 16]);

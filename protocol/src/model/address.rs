@@ -8,7 +8,7 @@ use crate::model::limits::{ADDRESSES_MAX, DOMAIN_MAX_BYTES};
 
 /// Converts a multiaddr to an invitation's address, if an invitation can hold it.
 #[must_use]
-pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
+pub fn parse_multiaddr(multiaddr: &str) -> Option<DialAddress> {
     let parts: Vec<&str> = multiaddr.split('/').collect();
     let (host, rest) = match parts[..] {
         ["", "ip4", ip, ref rest @ ..] => (Host::Ip4(ip.parse().ok()?), rest),
@@ -35,7 +35,7 @@ pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
 
 /// The multiaddr of an invitation's address.
 #[must_use]
-pub fn multiaddr(address: &DialAddress) -> String {
+pub fn to_multiaddr(address: &DialAddress) -> String {
     let host = match &address.host {
         Host::Ip4(ip) => format!("/ip4/{ip}"),
         Host::Ip6(ip) => format!("/ip6/{ip}"),
@@ -56,7 +56,7 @@ pub fn is_loopback(address: &str) -> bool {
 /// Those of a node's addresses at which others can dial it. Loopback ones are included only if
 /// there are no others.
 #[must_use]
-pub fn reachable(own: &[String]) -> Vec<String> {
+pub fn dialable_addresses(own: &[String]) -> Vec<String> {
     // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC
     // address.
     const UNDIALABLE_PREFIXES: [&str; 3] = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
@@ -81,10 +81,10 @@ pub fn reachable(own: &[String]) -> Vec<String> {
 /// Groups multiaddrs by host and port, in the order in which these first occur. Each group leads to
 /// one node, unless a name or a load balancer stands for several.
 #[must_use]
-pub fn by_place(multiaddrs: &[String]) -> Vec<Vec<String>> {
+pub fn group_by_host_and_port(multiaddrs: &[String]) -> Vec<Vec<String>> {
     let mut groups: Vec<(_, Vec<String>)> = Vec::new();
     for text in multiaddrs {
-        let endpoint = dial_address(text).map(|address| (address.host, address.port));
+        let endpoint = parse_multiaddr(text).map(|address| (address.host, address.port));
         match groups.iter_mut().find(|(known, _)| *known == endpoint) {
             Some((_, addresses)) => addresses.push(text.clone()),
             None => groups.push((endpoint, vec![text.clone()])),
@@ -124,7 +124,7 @@ pub fn is_public(address: IpAddr) -> bool {
 pub fn any_is_public(multiaddrs: &[String]) -> bool {
     multiaddrs
         .iter()
-        .filter_map(|text| dial_address(text))
+        .filter_map(|text| parse_multiaddr(text))
         .any(|address| is_public_host(&address.host))
 }
 
@@ -135,7 +135,7 @@ pub fn any_is_public(multiaddrs: &[String]) -> bool {
 pub fn any_is_open_to_all(multiaddrs: &[String]) -> bool {
     let mut hosts = multiaddrs
         .iter()
-        .filter_map(|text| dial_address(text))
+        .filter_map(|text| parse_multiaddr(text))
         .map(|address| address.host);
     hosts.any(|host| is_public_host(&host) && !matches!(host, Host::Ip6(_)))
 }
@@ -152,7 +152,7 @@ fn is_public_host(host: &Host) -> bool {
 
 /// The domain in what a person typed, such as `https://Shop.example/`.
 #[must_use]
-pub fn read_domain(typed: &str) -> Option<String> {
+pub fn parse_domain(typed: &str) -> Option<String> {
     let domain = typed
         .trim()
         .trim_start_matches("https://")

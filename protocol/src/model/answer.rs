@@ -46,7 +46,7 @@ impl Kind {
 impl ComputedAnswer {
     /// The answer at this path.
     #[must_use]
-    pub fn at(path: &FieldPath) -> Option<Self> {
+    pub fn from_path(path: &FieldPath) -> Option<Self> {
         if !path.record.kind.is_computed() {
             return None;
         }
@@ -57,14 +57,14 @@ impl ComputedAnswer {
     ///
     /// # Errors
     /// The selector is of the kind `answer`, and has a `*` or an unknown name.
-    pub fn named_by(selector: &Selector) -> Result<Option<Self>, Refusal> {
+    pub fn from_selector(selector: &Selector) -> Result<Option<Self>, Refusal> {
         if !selector.kind().is_computed() {
             return Ok(None);
         }
 
         match selector {
             Selector::Column { .. } => Err(Refusal::AnswersByName {}),
-            Selector::Field(path) => Self::at(path)
+            Selector::Field(path) => Self::from_path(path)
                 .map(Some)
                 .ok_or_else(|| Refusal::NoSuchAnswer { path: path.text() }),
         }
@@ -86,13 +86,13 @@ impl ComputedAnswer {
 
     /// Whether it is sensitive, so that it needs separate consent and is never part of a wish.
     #[must_use]
-    pub const fn is_delicate(self) -> bool {
+    pub const fn is_sensitive(self) -> bool {
         matches!(self, Self::IncomeMonthly)
     }
 }
 
 /// Whether any of these selectors is of the kind `answer`.
-pub fn names_an_answer<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> bool {
+pub fn includes_computed_answer<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> bool {
     selectors
         .into_iter()
         .any(|selector| selector.kind().is_computed())
@@ -108,17 +108,17 @@ mod tests {
     fn each_answer_is_named_by_its_path_and_only_income_is_delicate() {
         for answer in ComputedAnswer::iter() {
             assert_eq!(
-                ComputedAnswer::named_by(&answer.selector()),
+                ComputedAnswer::from_selector(&answer.selector()),
                 Ok(Some(answer))
             );
             assert_eq!(
-                answer.selector().is_delicate(),
+                answer.selector().is_sensitive(),
                 answer == ComputedAnswer::IncomeMonthly
             );
         }
 
         let named = |text: &str| {
-            ComputedAnswer::named_by(&text.parse().unwrap()).map_err(|refusal| refusal.id())
+            ComputedAnswer::from_selector(&text.parse().unwrap()).map_err(|refusal| refusal.id())
         };
         assert_eq!(named("contact/me/birthday"), Ok(None));
         assert_eq!(named("answer/*/band"), Err("answers-by-name"));

@@ -39,7 +39,7 @@ impl ActorKind {
 /// The kind of action that an audit line records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum Deed {
+pub enum AuditAction {
     /// An employee opened the customer's screen, which shows the company's own records.
     Opened,
     /// Lent values or the customer's messages were read, or a use of values was reported.
@@ -79,11 +79,11 @@ pub enum Deed {
     Refused,
 }
 
-impl Deed {
+impl AuditAction {
     /// Whether it only means that a screen was shown. That is recorded only for employees, and once
     /// an hour, since an open screen refreshes by itself.
     #[must_use]
-    pub(crate) fn is_of_a_screen(self) -> bool {
+    pub(crate) fn is_screen_view(self) -> bool {
         matches!(self, Self::Opened | Self::Viewed)
     }
 
@@ -139,9 +139,9 @@ impl Actor {
 /// One line of the audit log: actions of one kind, by one actor and about one customer. It holds no
 /// field's value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Line {
+pub struct AuditLine {
     /// What was done.
-    pub deed: Deed,
+    pub deed: AuditAction,
     /// When it was first done.
     pub from: Timestamp,
     /// When it was last done.
@@ -157,7 +157,7 @@ pub struct Line {
 
 /// A line as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LineView {
+pub struct AuditLineView {
     /// Its position in an order that all shards share, with the newest first.
     pub cursor: String,
     /// Who acted.
@@ -165,15 +165,15 @@ pub struct LineView {
     /// The customer's id and name.
     pub customer: Option<(RelationshipId, String)>,
     /// What they did.
-    pub line: Line,
+    pub line: AuditLine,
 }
 
 /// The changes to the audit log that one step has collected.
 #[derive(Debug, Default)]
-pub(crate) struct Noted {
+pub(crate) struct PendingAudit {
     /// It is set only while a company's node runs a command.
     pub actor: Option<Actor>,
-    pub lines: Vec<(RelationshipId, Line)>,
+    pub lines: Vec<(RelationshipId, AuditLine)>,
     /// The customers whose earlier lines are to be erased.
     pub erased: Vec<RelationshipId>,
 }

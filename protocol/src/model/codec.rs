@@ -57,15 +57,15 @@ pub trait Coded: Serialize + DeserializeOwned {
     fn encode(&self) -> Vec<u8> {
         // The capacity is exact, because a reallocation would leave plaintext behind in the old
         // buffer.
-        let mut bytes = Vec::with_capacity(self.encoded_bytes());
+        let mut bytes = Vec::with_capacity(self.encoded_len());
         bytes.extend_from_slice(&Self::VERSION.to_le_bytes());
-        write(self, &mut Appending(&mut bytes));
+        write(self, &mut VecWriter(&mut bytes));
         bytes
     }
 
     /// The length of [`Coded::encode`]'s output, computed without allocating.
-    fn encoded_bytes(&self) -> usize {
-        size_of::<u16>() + length_of(self)
+    fn encoded_len(&self) -> usize {
+        size_of::<u16>() + encoded_len(self)
     }
 
     /// Decodes canonical bytes, and refuses any other encoding of the same value.
@@ -96,7 +96,9 @@ pub trait Coded: Serialize + DeserializeOwned {
 
 /// Reads one canonical value without a version from the front of `bytes`, and leaves the rest
 /// there.
-pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, DecodeError> {
+pub(crate) fn decode_prefix<T: Serialize + DeserializeOwned>(
+    bytes: &mut &[u8],
+) -> Result<T, DecodeError> {
     let (value, consumed) =
         bincode::serde::decode_from_slice(bytes, CONFIG).map_err(|error| match error {
             // serde reports an unknown variant only through this text. The vectors of unreadable
@@ -119,23 +121,23 @@ pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result
     }
 }
 
-/// Like [`take`], for what we encoded and sealed ourselves, which need not be compared.
-pub(crate) fn take_stored<T: DeserializeOwned>(bytes: &mut &[u8]) -> Option<T> {
+/// Like [`decode_prefix`], for what we encoded and sealed ourselves, which need not be compared.
+pub(crate) fn decode_stored_prefix<T: DeserializeOwned>(bytes: &mut &[u8]) -> Option<T> {
     let (value, consumed) = bincode::serde::decode_from_slice(bytes, CONFIG).ok()?;
     *bytes = &bytes[consumed..];
     Some(value)
 }
 
-/// How many bytes [`append`] writes.
-pub(crate) fn length_of<T: Serialize>(value: &T) -> usize {
+/// How many bytes [`encode_into`] writes.
+pub(crate) fn encoded_len<T: Serialize>(value: &T) -> usize {
     let mut counter = SizeWriter::default();
     write(value, &mut counter);
     counter.bytes_written
 }
 
 /// Writes a value without a version at the end of `bytes`.
-pub(crate) fn append<T: Serialize>(value: &T, bytes: &mut Vec<u8>) {
-    write(value, &mut Appending(bytes));
+pub(crate) fn encode_into<T: Serialize>(value: &T, bytes: &mut Vec<u8>) {
+    write(value, &mut VecWriter(bytes));
 }
 
 /// Reads a stored row. A row grows at its end, and fields that an older program did not write read
@@ -166,9 +168,9 @@ pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
 pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, const N: usize>(
     deserializer: D,
 ) -> Result<A, D::Error> {
-    struct Filling<'a>(&'a mut [u8]);
+    struct ArrayVisitor<'a>(&'a mut [u8]);
 
-    impl<'de> Visitor<'de> for Filling<'_> {
+    impl<'de> Visitor<'de> for ArrayVisitor<'_> {
         type Value = ();
 
         fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -187,7 +189,7 @@ pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, 
     }
 
     let mut array = A::default();
-    deserializer.deserialize_tuple(N, Filling(array.borrow_mut()))?;
+    deserializer.deserialize_tuple(N, ArrayVisitor(array.borrow_mut()))?;
     Ok(array)
 }
 
@@ -199,15 +201,15 @@ fn write<T: Serialize>(value: &T, writer: &mut impl Writer) {
 /// Whether the value encodes to `body`. It compares while encoding, so no copy of the plaintext is
 /// made.
 fn is_encoding_of<T: Serialize>(value: &T, body: &[u8]) -> bool {
-    let mut comparer = Same(body);
+    let mut comparer = ComparingWriter(body);
     let matches = bincode::serde::encode_into_writer(value, &mut comparer, CONFIG).is_ok();
-    let Same(unmatched) = comparer;
+    let ComparingWriter(unmatched) = comparer;
     matches && unmatched.is_empty()
 }
 
-struct Appending<'b>(&'b mut Vec<u8>);
+struct VecWriter<'b>(&'b mut Vec<u8>);
 
-impl Writer for Appending<'_> {
+impl Writer for VecWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> Result<(), EncodeError> {
         self.0.extend_from_slice(bytes);
         Ok(())
@@ -215,9 +217,9 @@ impl Writer for Appending<'_> {
 }
 
 /// A writer that compares instead of writing. It holds the bytes that are still expected.
-struct Same<'b>(&'b [u8]);
+struct ComparingWriter<'b>(&'b [u8]);
 
-impl Writer for Same<'_> {
+impl Writer for ComparingWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> Result<(), EncodeError> {
         self.0 = self
             .0
@@ -257,7 +259,7 @@ mod tests {
     fn what_is_encoded_decodes_to_the_same() {
         assert_eq!(Sample::decode(&sample().encode()), Ok(sample()));
         assert_eq!(sample().encode(), [1, 0, 5, 3, 1, 2, 3, 1, 7]);
-        assert_eq!(sample().encoded_bytes(), 9);
+        assert_eq!(sample().encoded_len(), 9);
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! Typed 16-byte ids, so that a grant id cannot be passed where a log id belongs.
 //!
 //! An id is written as a prefix such as `g-` and 26 letters of lower-case Crockford Base32.
-//! Programs always get all of them. People see the first eight ([`abridged`]), and any unambiguous
-//! beginning is accepted.
+//! Programs always get all of them. People see the first eight ([`abbreviate_ids`]), and any
+//! unambiguous beginning is accepted.
 
 use std::marker::PhantomData;
 
@@ -17,7 +17,7 @@ pub const SHOWN_LETTERS: usize = 8;
 /// An id that people can type by its beginning.
 pub trait ShortId: Copy + From<[u8; 16]> + Into<[u8; 16]> + std::fmt::Display {
     /// The prefix of its written form.
-    const LETTER: &'static str;
+    const PREFIX: &'static str;
 }
 
 /// Declares a type of id, with the prefix of its written form.
@@ -54,21 +54,21 @@ macro_rules! id {
             /// The leading bytes shared by all ids whose written form starts with `text`, or `None`
             /// if no id can.
             #[must_use]
-            pub fn beginning(text: &str) -> Option<Vec<u8>> {
-                text.strip_prefix($letter).and_then($crate::model::id::whole_bytes)
+            pub fn parse_prefix(text: &str) -> Option<Vec<u8>> {
+                text.strip_prefix($letter).and_then($crate::model::id::decode_leading_bytes)
             }
 
             /// Reads the full written form, and nothing else.
             #[must_use]
-            pub fn whole(text: &str) -> Option<Self> {
-                let id = Self(Self::beginning(text)?.try_into().ok()?);
+            pub fn parse(text: &str) -> Option<Self> {
+                let id = Self(Self::parse_prefix(text)?.try_into().ok()?);
                 (id.long() == text).then_some(id)
             }
 
             /// The full written form: the prefix and 26 letters.
             #[must_use]
             pub fn long(&self) -> String {
-                $crate::model::id::long($letter, &self.0)
+                $crate::model::id::format_id($letter, &self.0)
             }
 
             /// The form that people see: the prefix and the first eight letters.
@@ -79,7 +79,7 @@ macro_rules! id {
         }
 
         impl $crate::model::id::ShortId for $name {
-            const LETTER: &'static str = $letter;
+            const PREFIX: &'static str = $letter;
         }
 
         impl From<[u8; 16]> for $name {
@@ -212,7 +212,7 @@ impl RelationshipId {
 }
 
 /// The written form of an id: the prefix, and 26 letters of Base32.
-pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
+pub(crate) fn format_id(prefix: &str, bytes: &[u8; 16]) -> String {
     let number = u128::from_be_bytes(*bytes);
     let mut text = String::with_capacity(prefix.len() + 26);
     text.push_str(prefix);
@@ -227,7 +227,7 @@ pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
 }
 
 /// Joins the first five of these ids in sorted order, with commas.
-pub fn some_of(ids: impl Iterator<Item = String>) -> String {
+pub fn join_first_ids(ids: impl Iterator<Item = String>) -> String {
     const NAMED_MAX: usize = 5;
     let mut ids: Vec<String> = ids.collect();
     ids.sort();
@@ -238,10 +238,10 @@ pub fn some_of(ids: impl Iterator<Item = String>) -> String {
 /// Shortens each full id in `text` for display. An id stays whole if it is part of a path, or if
 /// another id in the text has the same short form.
 #[must_use]
-pub fn abridged(text: &str) -> String {
+pub fn abbreviate_ids(text: &str) -> String {
     const SHOWN: usize = "g-".len() + SHOWN_LETTERS;
     let is_separator = |c: char| !c.is_alphanumeric() && !"-_/.".contains(c);
-    let ids: Vec<&str> = text.split(is_separator).filter_map(whole_id).collect();
+    let ids: Vec<&str> = text.split(is_separator).filter_map(as_full_id).collect();
     let is_ambiguous = |id: &str| {
         ids.iter()
             .any(|other| *other != id && other[..SHOWN] == id[..SHOWN])
@@ -249,7 +249,7 @@ pub fn abridged(text: &str) -> String {
 
     let mut shortened = String::with_capacity(text.len());
     for piece in text.split_inclusive(is_separator) {
-        match whole_id(piece.trim_end_matches(is_separator)) {
+        match as_full_id(piece.trim_end_matches(is_separator)) {
             Some(id) if !is_ambiguous(id) => {
                 shortened.push_str(&id[..SHOWN]);
                 shortened.push_str(&piece[id.len()..]);
@@ -262,10 +262,11 @@ pub fn abridged(text: &str) -> String {
 
 /// The word without trailing full stops, if it is a full id. Pseudonyms don't count, since they
 /// name records.
-fn whole_id(word: &str) -> Option<&str> {
+fn as_full_id(word: &str) -> Option<&str> {
     let id = word.trim_end_matches('.');
     let (prefix, letters) = id.split_once('-')?;
-    let is_full_id = prefix.len() == 1 && prefix != "p" && whole_bytes(letters)?.len() == 16;
+    let is_full_id =
+        prefix.len() == 1 && prefix != "p" && decode_leading_bytes(letters)?.len() == 16;
     is_full_id.then_some(id)
 }
 
@@ -283,7 +284,7 @@ const DIGITS: [u8; 256] = {
 };
 
 /// Decodes the leading bytes of an id that these first letters fully determine.
-pub(crate) fn whole_bytes(letters: &str) -> Option<Vec<u8>> {
+pub(crate) fn decode_leading_bytes(letters: &str) -> Option<Vec<u8>> {
     const LETTERS: usize = 26;
     if letters.is_empty() {
         return Some(Vec::new());
@@ -324,13 +325,13 @@ mod tests {
             let id = GrantId::from_bytes(bytes);
             let text = id.long();
             for letters in 1..=26 {
-                let found = GrantId::beginning(&text[..2 + letters]).unwrap();
+                let found = GrantId::parse_prefix(&text[..2 + letters]).unwrap();
                 assert!(bytes.starts_with(&found), "{letters} letters");
                 assert_eq!(found.len(), (3 + 5 * (letters - 1)) / 8);
             }
         }
         assert_eq!(
-            GrantId::beginning("g-"),
+            GrantId::parse_prefix("g-"),
             Some(Vec::new()),
             "every id begins so"
         );
@@ -343,7 +344,7 @@ mod tests {
             "g-80000000000000000000000000",
             "g-000000000000000000000000000",
         ] {
-            assert_eq!(GrantId::beginning(none), None, "{none}");
+            assert_eq!(GrantId::parse_prefix(none), None, "{none}");
         }
     }
 
@@ -363,7 +364,7 @@ mod tests {
     fn people_see_the_beginning_of_an_id_unless_they_need_all_of_it() {
         let id = "g-7zzzzzzzzzzzzzzzzzzzzzzzzz";
         assert_eq!(
-            abridged(&format!("«\u{a0}{id}\u{a0}», ({id}) {id}.")),
+            abbreviate_ids(&format!("«\u{a0}{id}\u{a0}», ({id}) {id}.")),
             "«\u{a0}g-7zzzzzzz\u{a0}», (g-7zzzzzzz) g-7zzzzzzz."
         );
 
@@ -373,7 +374,7 @@ mod tests {
             format!("{id}, {}y", &id[..27]),
             id.replace('g', "p"),
         ] {
-            assert_eq!(abridged(&whole), whole);
+            assert_eq!(abbreviate_ids(&whole), whole);
         }
     }
 }

@@ -30,7 +30,7 @@ pub const ITEMS_PER_VALUE_MAX: usize = 1024;
 /// Most held-back changes that an import lists: more than anybody reads.
 pub const HELD_BACK_MAX: usize = 1_000;
 /// Most new and changed records that an import lists. The others are only counted.
-pub const BROUGHT_MAX: usize = 100;
+pub const IMPORT_LISTED_MAX: usize = 100;
 /// Most tags that the plan of an import looks up in one step. In the store's order they take a few
 /// milliseconds.
 pub(crate) const IMPORT_LOOKUPS_MAX: usize = 6_000;
@@ -104,7 +104,7 @@ pub const PART_KINDS_MAX: usize = 32;
 /// Longest reason for which a system keeps records: a line or two.
 pub const PART_GROUND_MAX_BYTES: usize = 256;
 /// Most kinds in a node's list of capabilities: ten times as many as exist.
-pub(crate) const SPOKEN_KINDS_MAX: usize = 256;
+pub(crate) const CAPABILITY_KINDS_MAX: usize = 256;
 /// Most entries of one peer that wait for an update. They are applied in one step, like those of
 /// one message.
 pub(crate) const BACKLOG_MAX: usize = ENTRIES_PER_SYNC_MAX;
@@ -129,10 +129,10 @@ pub(crate) const READ_CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
 pub const SESSIONS_MAX: usize = 448;
 /// Most sessions that a company keeps once they are idle. The rest up to [`SESSIONS_MAX`] is for
 /// those who pair or call while others are being dismissed.
-pub const SESSIONS_KEPT: usize = 384;
+pub const IDLE_SESSIONS_MAX: usize = 384;
 /// Most sessions of peers whose pairing is not confirmed yet. They fit beside the sessions that a
 /// company keeps.
-pub const PENDING_SESSIONS_MAX: usize = SESSIONS_MAX - SESSIONS_KEPT;
+pub const PENDING_SESSIONS_MAX: usize = SESSIONS_MAX - IDLE_SESSIONS_MAX;
 /// The longest time that a dismissed customer stays away, if a quarter of its lease is not shorter.
 pub const VISIT_WITHIN: Duration = Duration::from_secs(6 * 3_600);
 /// Most customers of a company that reseals a bucket at once. Each revocation reseals the rows of a
@@ -145,7 +145,7 @@ pub const RESEAL_ROUND: Duration = Duration::from_secs(86_400);
 pub(crate) const PENDING_LIFETIME: Duration = Duration::from_secs(600);
 /// The same once our person has confirmed, so that the pairing survives a laptop that stays closed
 /// for weeks.
-pub(crate) const UNHEARD_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
+pub(crate) const CONFIRMED_PENDING_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 /// Default lifetime of an invitation.
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(120);
 /// Longest lifetime of an invitation.
@@ -155,7 +155,7 @@ pub const INVITATION_LIFETIME_MAX: Duration = Duration::from_secs(3_600);
 pub const ACCEPT_WITHIN: Duration = Duration::from_secs(180);
 /// The longest grant that an ask can name by its duration: a hundred years, so that its end is a
 /// date that can be shown.
-pub const LASTS_MAX: Duration = Duration::from_secs(36_525 * 86_400);
+pub const GRANT_DURATION_MAX: Duration = Duration::from_secs(36_525 * 86_400);
 /// Default lease of a grant in mode follow.
 pub const LEASE_DEFAULT: Duration = Duration::from_secs(7 * 86_400);
 /// The shortest lease: shorter ones would end between two syncs.
@@ -167,7 +167,7 @@ pub const LEASE_MAX: Duration = Duration::from_secs(90 * 86_400);
 pub(crate) const CLOCK_AHEAD_MAX: Duration = Duration::from_secs(120);
 /// How often a lender is asked for a new head while its heads are ahead of our clock. Reads work
 /// again this soon after a clock is corrected.
-pub(crate) const HEAD_ASKED_EVERY: Duration = Duration::from_secs(600);
+pub(crate) const HEAD_REQUEST_INTERVAL: Duration = Duration::from_secs(600);
 /// The age at which keys are reported as old: a whole rotation was missed.
 pub(crate) const KEYS_OLD_AFTER: Duration = Duration::from_secs(60 * 86_400);
 /// How long a peer's false acknowledgement is reported.
@@ -204,9 +204,9 @@ pub(crate) const MESSAGE_WRITES_MAX: usize = 16_384;
 /// Most assistants in one home. Each has an engine in memory and a socket.
 pub(crate) const AGENTS_MAX: usize = 16;
 /// The duration of a grant to an assistant unless the person names an end: enough for one task.
-pub const AGENT_LOAN: Duration = Duration::from_secs(3_600);
+pub const AGENT_GRANT_DURATION: Duration = Duration::from_secs(3_600);
 /// The longest grant to an assistant.
-pub const AGENT_LOAN_MAX: Duration = Duration::from_secs(86_400);
+pub const AGENT_GRANT_DURATION_MAX: Duration = Duration::from_secs(86_400);
 /// Live reads an hour under one reference grant.
 pub const READS_PER_HOUR: u32 = 60;
 /// Most queued answers to live reads under one grant: twice the reader's hourly limit.
@@ -224,23 +224,23 @@ pub(crate) const HINT_EVERY: Duration = Duration::from_secs(60);
 pub const RESTORE_PAUSE: Duration = Duration::from_secs(72 * 3_600);
 /// The longest wait between two checks for a restore's key. It leaves time to end a pause within
 /// ten minutes.
-pub const RESTORE_LOOK_EVERY: Duration = Duration::from_secs(360);
+pub const RESTORE_KEY_POLL_MAX: Duration = Duration::from_secs(360);
 /// Most keys of restores that a company's file names. They fill less than two thirds of it.
 pub const RESTORE_KEYS_MAX: usize = 128;
 /// How long the keys that a peer's restore replaced are kept.
-pub const FORMER_KEYS_KEPT: Duration = Duration::from_secs(30 * 86_400);
+pub const FORMER_KEYS_RETENTION: Duration = Duration::from_secs(30 * 86_400);
 /// Most replaced homes of one peer whose keys are kept. A hello may cost a handshake for each.
 pub(crate) const FORMER_HOMES_MAX: usize = 8;
 /// A backup older than this needs a person's approval. Thirteen months let a yearly backup pass.
 pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
 /// How long an offer that awaits approval blocks others after it was last repeated. A running node
 /// repeats it every five minutes.
-pub(crate) const OFFER_KEEPS_ITS_PLACE: Duration = Duration::from_secs(3_600);
+pub(crate) const RESTORE_OFFER_HOLD: Duration = Duration::from_secs(3_600);
 /// A peer is notified at most this often that a second node claims its identity.
-pub(crate) const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
+pub(crate) const RIVAL_NOTICE_INTERVAL: Duration = Duration::from_secs(86_400);
 /// How long a request, its answer or an agreement is kept as proof after the last entry about it:
 /// five years, the usual limitation period.
-pub const PROOF_KEPT: Duration = Duration::from_secs(1_827 * 86_400);
+pub const PROOF_RETENTION: Duration = Duration::from_secs(1_827 * 86_400);
 
 /// The most markets that a node uses, and the most boxes that a wish, an offer or an invitation
 /// names.
@@ -266,7 +266,7 @@ pub const SWEEPS_NAMED_MAX: usize = 8;
 /// The sweeps of a lender that a holder knows by their ids. It knows earlier ones by their time.
 pub(crate) const SWEEPS_REMEMBERED_MAX: usize = 32;
 /// How long revocations also go to a box that the peer no longer lists: the longest lease.
-pub(crate) const FORMER_BOXES_KEPT: Duration = LEASE_MAX;
+pub(crate) const FORMER_BOXES_RETENTION: Duration = LEASE_MAX;
 /// Most such boxes of one peer: those of two lists.
 pub(crate) const FORMER_BOXES_MAX: usize = 2 * PEER_BOXES_MAX;
 /// No more entries of values are written for an offline peer once this many entries wait for it.
@@ -280,12 +280,12 @@ pub const MESSAGES_SENT_A_DAY: u32 = 50;
 pub const MESSAGES_WAITING_MAX: usize = 20;
 /// A peer's messages that are stored or answered in a day. An honest one stays below: what waited,
 /// and two of its days.
-pub const MESSAGES_HEARD_A_DAY: u32 = 200;
+pub const MESSAGES_RECEIVED_A_DAY: u32 = 200;
 /// The most devices that are linked or wait to be.
 pub const DEVICES_MAX: usize = 8;
 /// The encoded size of the grants that a device lists to another. That is about 800 grants of an
 /// address.
-pub const DEVICE_LOANS_MAX_BYTES: usize = 96 * 1024;
+pub const DEVICE_GRANTS_MAX_BYTES: usize = 96 * 1024;
 /// A longer detail, such as a name or a street, is not offered to another device.
 pub const DEVICE_DETAIL_MAX_BYTES: usize = 256;
 /// The size of every posted wish.

@@ -11,7 +11,7 @@ use crate::model::{id::id, limits::MARKET_URL_MAX_BYTES};
 
 id!(
     /// A wish. Its owner and each company that receives it know it under different ids.
-    IntentId, "i-");
+    WishId, "i-");
 id!(
     /// An offer or a quote.
     OfferId, "o-");
@@ -239,7 +239,7 @@ pub struct Board {
 impl Board {
     /// The board of the country in which this area lies.
     #[must_use]
-    pub fn of(kind: BoardKind, category: Category, area: &Area) -> Self {
+    pub fn new(kind: BoardKind, category: Category, area: &Area) -> Self {
         Self {
             kind,
             category,
@@ -252,7 +252,7 @@ impl Board {
     pub fn parse(text: &str) -> Option<Self> {
         let (kind, rest) = text.split_once('/')?;
         let (category, country) = rest.split_once('/')?;
-        let board = Self::of(
+        let board = Self::new(
             BoardKind::parse(kind)?,
             Category::parse(category)?,
             &Area::parse(country)?,
@@ -384,7 +384,7 @@ impl BoxSecret {
     /// The secret of a seed's box at this market. It differs between markets, so that none can open
     /// a box at another.
     #[must_use]
-    pub fn at(seed: &SecretKey, market: &MarketUrl) -> Self {
+    pub fn derive(seed: &SecretKey, market: &MarketUrl) -> Self {
         Self(hmac32(
             seed,
             &[b"allod/box-secret/1", market.as_str().as_bytes()],
@@ -394,8 +394,8 @@ impl BoxSecret {
     /// The secret of a home's backup at this market. The 24 words give the same one without the
     /// home.
     #[must_use]
-    pub fn of_backup(backup_key: &SecretKey, market: &MarketUrl) -> Self {
-        Self::at(&backup_key.derive(b"allod/backup-box/1"), market)
+    pub fn for_backup(backup_key: &SecretKey, market: &MarketUrl) -> Self {
+        Self::derive(&backup_key.derive(b"allod/backup-box/1"), market)
     }
 
     /// Wraps the bytes of an existing secret.
@@ -413,7 +413,7 @@ impl BoxSecret {
     /// The public name of its box, which is a hash of the secret.
     #[must_use]
     pub fn name(&self) -> BoxName {
-        BoxName(first_half(sha256(&[b"allod/box/1", &self.0])))
+        BoxName(truncate_hash(sha256(&[b"allod/box/1", &self.0])))
     }
 }
 
@@ -443,7 +443,7 @@ pub struct BoxAddress {
 }
 
 /// Truncates a hash to 16 bytes.
-pub(crate) fn first_half(hash: [u8; 32]) -> [u8; 16] {
+pub(crate) fn truncate_hash(hash: [u8; 32]) -> [u8; 16] {
     std::array::from_fn(|index| hash[index])
 }
 

@@ -107,7 +107,7 @@ impl FieldName {
     }
 
     /// A name that is known to be valid, such as a literal.
-    pub(crate) fn known(text: &str) -> Self {
+    pub(crate) fn from_literal(text: &str) -> Self {
         Self::parse(text).expect("a plain name")
     }
 
@@ -165,7 +165,7 @@ impl RecordId {
 
 /// The character itself if an id may hold it, or else its percent-encoding.
 fn escape_character(character: char) -> String {
-    if is_plain(character) && character != '%' {
+    if is_allowed_in_id(character) && character != '%' {
         return character.to_string();
     }
 
@@ -177,10 +177,10 @@ fn escape_character(character: char) -> String {
 }
 
 fn is_id(text: &str) -> bool {
-    (1..=RECORD_ID_MAX_BYTES).contains(&text.len()) && text.chars().all(is_plain)
+    (1..=RECORD_ID_MAX_BYTES).contains(&text.len()) && text.chars().all(is_allowed_in_id)
 }
 
-fn is_plain(character: char) -> bool {
+fn is_allowed_in_id(character: char) -> bool {
     !(character.is_control() || character.is_whitespace() || "/*=".contains(character))
 }
 
@@ -359,7 +359,7 @@ impl Selector {
     /// Whether it names one record of the kind [`ONLY_FOR`]. Those are only asked for and lent
     /// under a `*`.
     #[must_use]
-    pub fn names_one_companys_record(&self) -> bool {
+    pub fn names_only_for_record(&self) -> bool {
         matches!(self, Self::Field(path) if path.record.kind.as_str() == ONLY_FOR)
     }
 
@@ -402,12 +402,12 @@ impl Selector {
     /// Its text, built without the overhead of `fmt`.
     #[must_use]
     pub fn text(&self) -> String {
-        self.pieces().concat()
+        self.text_parts().concat()
     }
 
     /// The pieces of its text, which is part of every cell's AAD.
     #[must_use]
-    pub fn pieces(&self) -> [&str; 5] {
+    pub fn text_parts(&self) -> [&str; 5] {
         match self {
             Self::Field(FieldPath { record, field }) => [
                 record.kind.as_str(),

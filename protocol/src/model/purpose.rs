@@ -51,7 +51,7 @@ impl Purpose {
     }
 
     /// Each of these terms with its first short word.
-    pub fn words() -> impl Iterator<Item = (&'static str, &'static str)> {
+    pub fn terms_with_short_words() -> impl Iterator<Item = (&'static str, &'static str)> {
         TERMS.iter().map(|(term, words)| (*term, words[0]))
     }
 
@@ -61,13 +61,13 @@ impl Purpose {
     /// # Errors
     /// The three nearest terms, best first.
     pub fn parse(word: &str) -> Result<Self, Vec<&'static str>> {
-        let normalized = plain(word.strip_prefix("dpv:").unwrap_or(word));
+        let normalized = normalize(word.strip_prefix("dpv:").unwrap_or(word));
         let found = TERMS.iter().find(|(term, short_words)| {
             normalized == term.to_ascii_lowercase() || short_words.contains(&normalized.as_str())
         });
         match found {
             Some((term, _)) => Ok(Self((*term).to_owned())),
-            None => Err(nearest(&normalized)),
+            None => Err(nearest_terms(&normalized)),
         }
     }
 
@@ -99,7 +99,7 @@ impl fmt::Display for Purpose {
 
 /// Keeps only letters and digits, in lower case. NFD separates accents from their letters, so they
 /// are dropped.
-fn plain(word: &str) -> String {
+fn normalize(word: &str) -> String {
     word.nfd()
         .filter(char::is_ascii_alphanumeric)
         .map(|c| c.to_ascii_lowercase())
@@ -107,7 +107,7 @@ fn plain(word: &str) -> String {
 }
 
 /// The three terms that are most similar to a normalised word, best first.
-fn nearest(word: &str) -> Vec<&'static str> {
+fn nearest_terms(word: &str) -> Vec<&'static str> {
     let mut scored: Vec<(usize, &'static str)> = Vec::new();
     for (term, short_words) in TERMS {
         let mut best = distance(word, &term.to_ascii_lowercase());

@@ -5,7 +5,7 @@
 
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
-use crate::model::{id::some_of, path::PathError, time::Timestamp, value::ValueError};
+use crate::model::{id::join_first_ids, path::PathError, time::Timestamp, value::ValueError};
 
 /// The stable error code that programs match on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumIter, EnumString, IntoStaticStr)]
@@ -74,7 +74,7 @@ impl Code {
 
     /// The exit code of a command that ends with it.
     #[must_use]
-    pub const fn exit(self) -> u8 {
+    pub const fn exit_code(self) -> u8 {
         match self {
             Self::Usage => 2,
             Self::NotRunning => 3,
@@ -482,7 +482,7 @@ refusals! {
     /// This copy of the home lists no such grant, but another copy may have made one.
     LoansUnlisted { peer: Text } = "loans-unlisted", NotFound;
     /// The peer revoked the grant.
-    TakenBack { peer: Text, path: Text, at: Time } = "taken-back", Revoked;
+    GrantRevoked { peer: Text, path: Text, at: Time } = "taken-back", Revoked;
     /// We gave it back.
     GivenBack { peer: Text, path: Text, at: Time } = "given-back", Revoked;
     /// The peer gives this field, so its values are among our own records of that kind.
@@ -672,7 +672,7 @@ impl Refusal {
     pub(crate) fn ambiguous(beginning: &str, ids: impl Iterator<Item = String>) -> Self {
         Self::Ambiguous {
             beginning: beginning.to_owned(),
-            fits: some_of(ids),
+            fits: join_first_ids(ids),
         }
     }
 

@@ -59,7 +59,7 @@ pub struct Schema {
     /// transactions.
     #[serde(default)]
     pub key: Vec<Vec<FieldName>>,
-    /// The fields that are sensitive ([`is_delicate`]).
+    /// The fields that are sensitive ([`is_sensitive`]).
     #[serde(default)]
     delicate: Vec<String>,
     /// For a kind that holds other people's data: the id of the one record that is the person's
@@ -105,7 +105,7 @@ impl Schema {
 
     /// The newest built-in schema of a kind.
     #[must_use]
-    pub fn of(kind: &Kind) -> Option<&'static Self> {
+    pub fn for_kind(kind: &Kind) -> Option<&'static Self> {
         BUILT_IN
             .iter()
             .filter(|schema| schema.kind == *kind)
@@ -122,13 +122,13 @@ impl Schema {
     #[must_use]
     pub fn field(&self, name: &FieldName) -> Option<&Field> {
         let find = |text: &str| self.fields.iter().find(|field| field.name.as_str() == text);
-        find(name.as_str()).or_else(|| find(unnumbered(name.as_str())?))
+        find(name.as_str()).or_else(|| find(strip_number_suffix(name.as_str())?))
     }
 
     /// The field that has this alias or French label. Returns `None` for one of the schema's own
     /// names.
     #[must_use]
-    pub fn meant_by(&self, alias: &FieldName) -> Option<&Field> {
+    pub fn field_by_alias(&self, alias: &FieldName) -> Option<&Field> {
         if self.field(alias).is_some() {
             return None;
         }
@@ -140,10 +140,10 @@ impl Schema {
 
     /// Whether `name` is `field` itself or an alias of it.
     #[must_use]
-    pub fn is_called(&self, field: &FieldName, name: &FieldName) -> bool {
+    pub fn is_name_or_alias(&self, field: &FieldName, name: &FieldName) -> bool {
         field == name
             || self
-                .meant_by(name)
+                .field_by_alias(name)
                 .is_some_and(|aliased| aliased.name == *field)
     }
 
@@ -157,7 +157,7 @@ impl Schema {
     fn marks_sensitive(&self, id: &str, field: &FieldName) -> bool {
         let is_about_another = self.delicate_except.as_ref().is_some_and(|own| own != id);
         let base = field.as_str().split('.').next().unwrap_or_default();
-        let base = unnumbered(base).unwrap_or(base);
+        let base = strip_number_suffix(base).unwrap_or(base);
         is_about_another || self.delicate.iter().any(|marked| marked == base)
     }
 }
@@ -167,8 +167,8 @@ impl Schema {
 ///
 /// A sensitive field needs its own consent, is never preselected, and is named in no notification.
 #[must_use]
-pub fn is_delicate(kind: &Kind, id: &str, field: &FieldName) -> bool {
-    let is_marked = Schema::of(kind).is_some_and(|schema| schema.marks_sensitive(id, field));
+pub fn is_sensitive(kind: &Kind, id: &str, field: &FieldName) -> bool {
+    let is_marked = Schema::for_kind(kind).is_some_and(|schema| schema.marks_sensitive(id, field));
     is_marked || has_sensitive_word(kind, id, field)
 }
 
@@ -191,15 +191,15 @@ fn has_sensitive_word(kind: &Kind, id: &str, field: &FieldName) -> bool {
 }
 
 impl Selector {
-    /// Whether it selects something sensitive ([`is_delicate`]).
+    /// Whether it selects something sensitive ([`is_sensitive`]).
     #[must_use]
-    pub fn is_delicate(&self) -> bool {
+    pub fn is_sensitive(&self) -> bool {
         match self {
             Self::Field(path) => {
-                ComputedAnswer::at(path).is_some_and(ComputedAnswer::is_delicate)
-                    || is_delicate(&path.record.kind, path.record.id.as_str(), &path.field)
+                ComputedAnswer::from_path(path).is_some_and(ComputedAnswer::is_sensitive)
+                    || is_sensitive(&path.record.kind, path.record.id.as_str(), &path.field)
             }
-            Self::Column { kind, field } => is_delicate(kind, "*", field),
+            Self::Column { kind, field } => is_sensitive(kind, "*", field),
         }
     }
 }
@@ -224,7 +224,7 @@ impl Kind {
 }
 
 /// Strips a number from 2 upwards, so `email_2` gives `email`. Returns `None` if the name has none.
-pub(crate) fn unnumbered(name: &str) -> Option<&str> {
+pub(crate) fn strip_number_suffix(name: &str) -> Option<&str> {
     let (base, number) = name.rsplit_once('_')?;
     let is_number = !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit());
     let is_two_or_more = is_number && !number.starts_with('0') && number != "1";
@@ -238,7 +238,7 @@ mod tests {
     use super::*;
 
     fn schema(kind: &str) -> &'static Schema {
-        Schema::of(&Kind::parse(kind).unwrap()).unwrap()
+        Schema::for_kind(&Kind::parse(kind).unwrap()).unwrap()
     }
 
     fn type_of(kind: &str, field: &str) -> Option<Type> {
@@ -253,7 +253,7 @@ mod tests {
         for (selectors, expected) in [(delicate, true), (plain, false)] {
             for selector in selectors.split(' ') {
                 assert_eq!(
-                    selector.parse::<Selector>().unwrap().is_delicate(),
+                    selector.parse::<Selector>().unwrap().is_sensitive(),
                     expected,
                     "{selector}"
                 );
@@ -335,6 +335,6 @@ mod tests {
 
     #[test]
     fn a_kind_of_ones_own_has_no_schema() {
-        assert!(Schema::of(&Kind::parse("stamp").unwrap()).is_none());
+        assert!(Schema::for_kind(&Kind::parse("stamp").unwrap()).is_none());
     }
 }

@@ -2,7 +2,10 @@
 
 /// The name closest to the typed one, if any is close enough. Swapping two neighbouring letters is
 /// one edit.
-pub(crate) fn nearest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
+pub(crate) fn nearest_name<'a>(
+    typed: &str,
+    names: impl Iterator<Item = &'a str>,
+) -> Option<String> {
     let typed = typed.to_lowercase();
     let edits_max = 2.max(typed.len() / 3);
     // Replacing every letter would match any name.
@@ -32,7 +35,7 @@ mod tests {
             ("", None),
         ] {
             assert_eq!(
-                nearest(typed, names.into_iter()).as_deref(),
+                nearest_name(typed, names.into_iter()).as_deref(),
                 meant,
                 "{typed}"
             );

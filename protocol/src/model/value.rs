@@ -166,7 +166,7 @@ impl Decimal {
 
     /// The sum, or `None` on overflow.
     #[must_use]
-    pub fn plus(self, other: Self) -> Option<Self> {
+    pub fn checked_add(self, other: Self) -> Option<Self> {
         let scale = self.scale.max(other.scale);
         let at_scale = |decimal: Self| {
             10i128
@@ -369,7 +369,7 @@ pub(crate) fn months_later(day: u64, months: u8) -> u64 {
 }
 
 /// The number of the calendar month that a day lies in.
-pub(crate) fn month_of(day: u64) -> i32 {
+pub(crate) fn month_number(day: u64) -> i32 {
     let date = civil_from_days(day.min(LAST_DAY).cast_signed());
     i32::from(date.year) * 12 + i32::from(date.month)
 }
@@ -463,13 +463,13 @@ pub enum Value {
 /// Prints only the type, so that no value can reach a log.
 impl fmt::Debug for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Value({})", self.kind_of())
+        write!(f, "Value({})", self.value_type())
     }
 }
 
 impl fmt::Debug for Scalar {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "Scalar({})", self.kind_of())
+        write!(f, "Scalar({})", self.value_type())
     }
 }
 
@@ -480,7 +480,7 @@ impl Coded for Value {
 impl Scalar {
     /// Its type.
     #[must_use]
-    pub fn kind_of(&self) -> Type {
+    pub fn value_type(&self) -> Type {
         match self {
             Self::Text(_) => Type::Text,
             Self::Integer(_) => Type::Integer,
@@ -554,9 +554,9 @@ impl Value {
 
     /// Its type.
     #[must_use]
-    pub fn kind_of(&self) -> Type {
+    pub fn value_type(&self) -> Type {
         match self {
-            Self::Scalar(scalar) => scalar.kind_of(),
+            Self::Scalar(scalar) => scalar.value_type(),
             Self::List(_) => Type::List,
             Self::Map(_) => Type::Map,
         }
@@ -565,14 +565,14 @@ impl Value {
     /// Parses the written form of a scalar type, and checks its limits. Lists and maps come as
     /// JSON, which the caller parses.
     pub fn parse(expected: Type, text: &str) -> Result<Self, ValueError> {
-        Self::Scalar(Scalar::parse(expected, text)?).checked()
+        Self::Scalar(Scalar::parse(expected, text)?).validated()
     }
 
     /// This value, if it is within the limits and in its one canonical form.
     ///
     /// # Errors
     /// [`ValueError::TooLarge`] above [`VALUE_MAX_BYTES`], and otherwise [`ValueError::Shape`].
-    pub fn checked(self) -> Result<Self, ValueError> {
+    pub fn validated(self) -> Result<Self, ValueError> {
         let is_canonical = match &self {
             Self::Scalar(scalar) => scalar.is_canonical(),
             Self::List(items) => {
@@ -590,7 +590,7 @@ impl Value {
             return Err(ValueError::Shape);
         }
 
-        let bytes = self.encoded_bytes();
+        let bytes = self.encoded_len();
         if bytes > VALUE_MAX_BYTES {
             Err(ValueError::TooLarge { bytes })
         } else {
@@ -690,13 +690,13 @@ mod tests {
     #[test]
     fn a_map_out_of_order_or_with_a_name_twice_is_refused() {
         let pair = |name: &str| (name.to_owned(), Scalar::Integer(1));
-        assert!(Value::Map(vec![pair("a"), pair("b")]).checked().is_ok());
+        assert!(Value::Map(vec![pair("a"), pair("b")]).validated().is_ok());
         assert_eq!(
-            Value::Map(vec![pair("b"), pair("a")]).checked(),
+            Value::Map(vec![pair("b"), pair("a")]).validated(),
             Err(ValueError::Shape)
         );
         assert_eq!(
-            Value::Map(vec![pair("a"), pair("a")]).checked(),
+            Value::Map(vec![pair("a"), pair("a")]).validated(),
             Err(ValueError::Shape)
         );
 
@@ -707,9 +707,9 @@ mod tests {
                     .collect(),
             )
         };
-        assert!(many(ITEMS_PER_VALUE_MAX).checked().is_ok());
+        assert!(many(ITEMS_PER_VALUE_MAX).validated().is_ok());
         assert_eq!(
-            many(ITEMS_PER_VALUE_MAX + 1).checked(),
+            many(ITEMS_PER_VALUE_MAX + 1).validated(),
             Err(ValueError::Shape)
         );
     }
@@ -717,9 +717,9 @@ mod tests {
     #[test]
     fn a_value_of_256_kib_is_the_largest() {
         let room = VALUE_MAX_BYTES - Value::text("").encode().len();
-        assert!(Value::text("x".repeat(room - 8)).checked().is_ok());
+        assert!(Value::text("x".repeat(room - 8)).validated().is_ok());
         assert!(matches!(
-            Value::text("x".repeat(room + 8)).checked(),
+            Value::text("x".repeat(room + 8)).validated(),
             Err(ValueError::TooLarge { .. })
         ));
     }

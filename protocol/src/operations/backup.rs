@@ -13,8 +13,8 @@ use crate::{
     operations::restore::former_keys::FormerKeys,
     peer::{
         incarnation::Incarnation,
-        log::{OwnLog, TheirLog},
-        pairing::entrances,
+        log::{OwnLog, PeerLog},
+        pairing::invitation_boxes,
         relationship::Relationship,
     },
     sharing::recalls::Recalls,
@@ -33,29 +33,29 @@ const UNSENT_PROOFS: u8 = 4;
 ///
 /// # Errors
 /// [`crate::step::store::StoreFault::Damaged`] if a row that holds keys does not open.
-pub fn export<'row>(
+pub fn export_row<'row>(
     vault: &Vault,
     key: &[u8],
     stored: &'row [u8],
     rng: &mut dyn CryptoRng,
 ) -> StoreResult<Option<Cow<'row, [u8]>>> {
-    let Some(table) = Table::of(key) else {
+    let Some(table) = Table::from_key(key) else {
         return Ok(Some(Cow::Borrowed(stored)));
     };
-    let row = Row { vault, key, stored };
+    let row = SealedRow { vault, key, stored };
 
     // No arm is a wildcard, so that a new table can't get into backups without a decision.
     let is_included = match table {
-        Table::Relationships => return row.changed(Relationship::blank_live_keys, rng),
-        Table::OwnLogs => return row.changed(OwnLog::blank_chain, rng),
-        Table::TheirLogs => return row.changed(TheirLog::blank_chain, rng),
-        Table::Incarnations => return row.changed(Incarnation::blank_offer, rng),
-        Table::FormerKeys => return row.changed(FormerKeys::blank_keys, rng),
-        Table::Recalls => return row.changed(Recalls::change_slot, rng),
+        Table::Relationships => return row.redact(Relationship::scramble_live_keys, rng),
+        Table::OwnLogs => return row.redact(OwnLog::scramble_chain, rng),
+        Table::TheirLogs => return row.redact(PeerLog::scramble_chain, rng),
+        Table::Incarnations => return row.redact(Incarnation::scramble_offer, rng),
+        Table::FormerKeys => return row.redact(FormerKeys::blank_keys, rng),
+        Table::Recalls => return row.redact(Recalls::change_slot, rng),
         Table::HintKeys | Table::Invitations | Table::Postings => false,
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
         Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
-        Table::PairingBoxes => entrances::COUNTERS
+        Table::PairingBoxes => invitation_boxes::COUNTERS
             .iter()
             .any(|id| key == Key::pairing_boxes(*id).as_bytes()),
         Table::Domains => Key::bucket_of(key) != Some(UNSENT_PROOFS),
@@ -65,7 +65,7 @@ pub fn export<'row>(
         | Table::Tombstones
         | Table::Meta
         | Table::Petnames
-        | Table::Chosen
+        | Table::ChosenNames
         | Table::Routes
         | Table::EntryKeys
         | Table::ForkProofs
@@ -76,14 +76,14 @@ pub fn export<'row>(
         | Table::Readable
         | Table::Due
         | Table::Flights
-        | Table::Ends
+        | Table::Deadlines
         | Table::Asks
         | Table::EndedAsks
         | Table::AskIds
         | Table::Uses
         | Table::UseReports
         | Table::Jobs
-        | Table::Waiting
+        | Table::PeersToDial
         | Table::LogIds
         | Table::Overdue
         | Table::ImportDigests
@@ -91,11 +91,11 @@ pub fn export<'row>(
         | Table::Imports
         | Table::ImportPages
         | Table::LentOnce
-        | Table::About
-        | Table::Among
+        | Table::RecordSubjects
+        | Table::RecordsBySubject
         | Table::Suspended
         | Table::Terms
-        | Table::Vocabularies
+        | Table::Capabilities
         | Table::Backlogs
         | Table::Concerns
         | Table::OnceVersions
@@ -104,14 +104,14 @@ pub fn export<'row>(
         | Table::EndedCases
         | Table::CaseIds
         | Table::Rights
-        | Table::Ruled
+        | Table::AsksAnsweredByRules
         | Table::Breaches
         | Table::Agents
         | Table::AgentVaults
         | Table::AgentRows
         | Table::Acceptance
         | Table::Feed
-        | Table::Listed
+        | Table::FeedPositions
         | Table::Activity
         | Table::Systems
         | Table::HeldPurges
@@ -120,11 +120,11 @@ pub fn export<'row>(
         | Table::Mirror
         | Table::ApiKeys
         | Table::Codes
-        | Table::Scanned
+        | Table::ScannedCodes
         | Table::Downloads
         | Table::Downloaded
         | Table::AwaitedTerms
-        | Table::Boxed
+        | Table::PeersWithBoxes
         | Table::Wishes
         | Table::WishOffers
         | Table::FollowedOffers
@@ -139,28 +139,28 @@ pub fn export<'row>(
         | Table::Devices
         | Table::Messages
         | Table::Threads
-        | Table::ThreadPlaces
+        | Table::ThreadOrder
         | Table::Logins
         | Table::Audit
         | Table::AuditOrder
         | Table::Calls
         | Table::CallEnds
         | Table::LogStarts
-        | Table::UseTotals
-        | Table::LostBoxes => true,
+        | Table::ReadUseTotals
+        | Table::ListLostBoxes => true,
     };
     Ok(is_included.then_some(Cow::Borrowed(stored)))
 }
 
-struct Row<'a> {
+struct SealedRow<'a> {
     vault: &'a Vault,
     key: &'a [u8],
     stored: &'a [u8],
 }
 
-impl Row<'_> {
+impl SealedRow<'_> {
     /// Opens the row, applies a change that removes its secrets, and seals it again.
-    fn changed<'any, T: Coded>(
+    fn redact<'any, T: Coded>(
         &self,
         change: fn(&mut T, &mut dyn CryptoRng),
         rng: &mut dyn CryptoRng,

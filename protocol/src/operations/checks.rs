@@ -14,7 +14,7 @@ use crate::{
         time::Timestamp,
         value::{Date, Moment, Scalar, Value},
     },
-    peer::{about, case::Case, relationship::Relationship},
+    peer::{case::Case, relationship::Relationship, subject},
     record::{self, RecordRow},
     sharing::gift,
     step::{
@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// The kind of the records that hold results.
-pub const CHECK: &str = "check";
+pub const CHECK_KIND: &str = "check";
 /// Most records that one listing reads.
 const READ_MAX: usize = 1_000;
 /// Most results that it returns.
@@ -72,18 +72,18 @@ pub struct Check {
     pub issuer: Option<String>,
     /// The day of the check.
     pub on: Date,
-    written: Timestamp,
+    written_at: Timestamp,
 }
 
 impl Check {
     /// Reads a record. It is no result if it lacks a field, or has any other field or type.
-    fn of(row: &RecordRow) -> Option<Self> {
+    fn from_row(row: &RecordRow) -> Option<Self> {
         let mut over_18 = None;
         let mut how = None;
         let mut issuer = None;
         let mut on = None;
         for field in &row.fields {
-            let Value::Scalar(value) = field.here()? else {
+            let Value::Scalar(value) = field.inline_value()? else {
                 return None;
             };
             match (field.name.as_str(), value) {
@@ -104,20 +104,26 @@ impl Check {
             how: how?,
             issuer,
             on: on?,
-            written,
+            written_at: written,
         })
     }
 }
 
 /// Refuses what was just written unless it is exactly a complete result, so that no token or
 /// signature of a proof is stored.
-pub(crate) fn require_whole(tx: &Tx<'_>, record: &RecordPath, items: &[SetItem]) -> StepResult<()> {
+pub(crate) fn require_complete(
+    tx: &Tx<'_>,
+    record: &RecordPath,
+    items: &[SetItem],
+) -> StepResult<()> {
     // A new result must not borrow the day or the method of an earlier one.
     let is_stated = |name: &str| items.iter().any(|item| item.path.field.as_str() == name);
     let states_all = ["over_18", "how", "on"].into_iter().all(is_stated);
 
     // A result of a future day would outrank all real ones.
-    let check = record::row_of(tx, record)?.as_ref().and_then(Check::of);
+    let check = record::find_row(tx, record)?
+        .as_ref()
+        .and_then(Check::from_row);
     if states_all && check.is_some_and(|check| has_day_begun(check.on, tx.wall())) {
         Ok(())
     } else {
@@ -137,32 +143,36 @@ fn has_day_begun(day: Date, now: Timestamp) -> bool {
 /// Lists the results that a company has about the customer of this name, or that the company of
 /// this name gave a person. It returns the newest 20, newest first.
 #[derive(Debug)]
-pub struct ChecksWith(pub String);
+pub struct ListChecks(pub String);
 
-impl Task for ChecksWith {
+impl Task for ListChecks {
     type Output = Vec<Check>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Check>> {
-        let peer = Relationship::named(tx, &self.0)?;
-        let kind = Kind::parse(CHECK).expect("it is a kind");
-        let mut checks = if about::is_companys(tx)? {
-            own(tx, &peer, &kind)?
+        let peer = Relationship::resolve(tx, &self.0)?;
+        let kind = Kind::parse(CHECK_KIND).expect("it is a kind");
+        let mut checks = if subject::is_company(tx)? {
+            load_own_checks(tx, &peer, &kind)?
         } else {
-            given(tx, &peer, &kind)?
+            load_given_checks(tx, &peer, &kind)?
         };
-        checks.sort_by_key(|check| Reverse((check.on, check.written)));
+        checks.sort_by_key(|check| Reverse((check.on, check.written_at)));
         checks.truncate(LISTED_MAX);
         Ok(checks)
     }
 }
 
 /// A company's own results about a customer, without any that were given to it.
-fn own(tx: &Tx<'_>, customer: &Relationship, kind: &Kind) -> StoreResult<Vec<Check>> {
+fn load_own_checks(tx: &Tx<'_>, customer: &Relationship, kind: &Kind) -> StoreResult<Vec<Check>> {
     let kind = tx.kind_tag(kind);
     let mut checks = Vec::new();
-    for (key, _) in tx.scan_raw(&Key::kind_among(Some(customer.id), kind), None, READ_MAX)? {
-        let row: Option<RecordRow> = tx.packed(&Key::record(kind, key.indexed_record_tag()))?;
-        if let Some(check) = row.as_ref().and_then(Check::of)
+    for (key, _) in tx.scan_raw(
+        &Key::records_of_kind_about(Some(customer.id), kind),
+        None,
+        READ_MAX,
+    )? {
+        let row: Option<RecordRow> = tx.get_packed(&Key::record(kind, key.indexed_record_tag()))?;
+        if let Some(check) = row.as_ref().and_then(Check::from_row)
             && !gift::is_given(&check.record)
         {
             checks.push(check);
@@ -173,30 +183,30 @@ fn own(tx: &Tx<'_>, customer: &Relationship, kind: &Kind) -> StoreResult<Vec<Che
 
 /// The person's copies, without those that they changed or that the company says it has erased
 /// since.
-fn given(tx: &Tx<'_>, company: &Relationship, kind: &Kind) -> StepResult<Vec<Check>> {
+fn load_given_checks(tx: &Tx<'_>, company: &Relationship, kind: &Kind) -> StepResult<Vec<Check>> {
     let has_erased = |request: &Request| {
         let mut done = request.outcome.iter().flat_map(|outcome| &outcome.done);
         request.body.right == Right::Erase && done.any(|tally| tally.kind == *kind && !tally.lent)
     };
-    let erased_at = Request::with(tx, company.id)?
+    let erased_at = Request::load_all_with(tx, company.id)?
         .into_iter()
         .filter(has_erased)
         .filter_map(|request| Some(request.end?.at))
         .max();
 
     let mut checks = Vec::new();
-    for row in record::chunk(tx, kind, None, READ_MAX)? {
-        let Some(check) = Check::of(&row) else {
+    for row in record::scan_kind(tx, kind, None, READ_MAX)? {
+        let Some(check) = Check::from_row(&row) else {
             continue;
         };
-        if erased_at.is_some_and(|at| check.written <= at) {
+        if erased_at.is_some_and(|at| check.written_at <= at) {
             continue;
         }
 
         let mut is_from_company = true;
         for field in &row.fields {
             let (giver, _) =
-                gift::acceptance::of_field(tx, &check.record, &field.name, &field.source)?;
+                gift::acceptance::field_status(tx, &check.record, &field.name, &field.source)?;
             is_from_company &= giver == Some(company.id);
         }
         if is_from_company {

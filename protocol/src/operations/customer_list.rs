@@ -6,21 +6,21 @@
 
 use crate::{
     model::{
-        audit::Deed,
+        audit::AuditAction,
         id::RelationshipId,
         path::{FieldName, RecordPath},
         refusal::Refusal,
     },
     peer::{
-        about::{self, Origin},
-        chosen::{Chosen, normalised},
+        chosen_labels::{ChosenLabels, normalise_label},
         naming::{SetAccount, SetCustomer},
         relationship::Relationship,
+        subject::{self, NameOrigin},
     },
     record::{self, RecordRow},
-    sharing::{audit, feed::Head, reassign},
+    sharing::{audit, feed::FeedHead, reassign},
     step::{
-        command::{PeerState, Whose},
+        command::{PeerState, RecordSubject},
         store::{StoreFault, StoreResult},
         table::Key,
         task::Task,
@@ -29,14 +29,15 @@ use crate::{
 };
 
 /// The field in which a record carries its customer number.
-pub const NUMBER: &str = "customer_number";
+pub const NUMBER_FIELD: &str = "customer_number";
 
 /// The one customer who has this number. Customers who left count, and names never do.
-fn with_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
+fn find_by_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
     let mut found = Vec::new();
-    for peer in Relationship::chosen_as(tx, number)? {
+    for peer in Relationship::find_by_label(tx, number)? {
         if peer.state != PeerState::Pending
-            && Chosen::of(tx, peer.id)?.number() == Some(normalised(number))
+            && ChosenLabels::load_or_default(tx, peer.id)?.customer_or_account()
+                == Some(normalise_label(number))
         {
             found.push(peer);
         }
@@ -45,26 +46,26 @@ fn with_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
 }
 
 /// The customer who has the number that a record carries.
-fn numbered(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<Relationship>> {
-    match record::present(tx, &record.field(FieldName::known(NUMBER)))? {
-        Some(number) => with_number(tx, &number.value.to_string()),
+fn find_by_records_number(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<Relationship>> {
+    match record::current_value(tx, &record.field(FieldName::from_literal(NUMBER_FIELD)))? {
+        Some(number) => find_by_number(tx, &number.value.to_string()),
         None => Ok(None),
     }
 }
 
 /// Links records that are about nobody to one customer. Refuses a record that is missing or about
 /// somebody else.
-pub(crate) fn link(
+pub(crate) fn link_records(
     tx: &mut Tx<'_>,
     records: &[RecordPath],
     person: RelationshipId,
 ) -> StepResult<()> {
     for record in records {
         // This refuses a record that does not exist.
-        record::one(tx, record)?;
-        let subject = about::whose(tx, record)?;
-        if subject != Whose::Nobody && subject != Whose::Peer(person) {
-            let about = about::named(tx, record)?.unwrap_or_default();
+        record::describe(tx, record)?;
+        let subject = subject::load_subject(tx, record)?;
+        if subject != RecordSubject::Nobody && subject != RecordSubject::Peer(person) {
+            let about = subject::subject_name(tx, record)?.unwrap_or_default();
             return Err(Refusal::AboutTaken {
                 record: record.to_string(),
                 about,
@@ -76,23 +77,27 @@ pub(crate) fn link(
 
     let links: Vec<_> = records
         .iter()
-        .map(|record| (record.clone(), Whose::Peer(person)))
+        .map(|record| (record.clone(), RecordSubject::Peer(person)))
         .collect();
-    apply(tx, &links)
+    assign_subjects(tx, &links)
 }
 
 /// Stores whom each record is about, and notes the grants to which that makes changes due.
-fn apply(tx: &mut Tx<'_>, links: &[(RecordPath, Whose)]) -> StepResult<()> {
-    let marked = reassign::records(tx, links, &[])?;
-    tx.marked.extend(marked);
+fn assign_subjects(tx: &mut Tx<'_>, links: &[(RecordPath, RecordSubject)]) -> StepResult<()> {
+    let marked = reassign::reassign_records(tx, links, &[])?;
+    tx.due_grants.extend(marked);
     Ok(())
 }
 
 /// Loads up to `limit` of the records about one customer, whose index entries have this prefix.
-pub(crate) fn rows_among(tx: &Tx<'_>, prefix: &Key, limit: usize) -> StoreResult<Vec<RecordRow>> {
+pub(crate) fn load_indexed_records(
+    tx: &Tx<'_>,
+    prefix: &Key,
+    limit: usize,
+) -> StoreResult<Vec<RecordRow>> {
     let mut rows = Vec::new();
     for (key, _) in tx.scan_raw(prefix, None, limit)? {
-        let row = tx.packed(&key.indexed_record_key())?;
+        let row = tx.get_packed(&key.indexed_record_key())?;
         rows.push(row.ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?);
     }
     Ok(rows)
@@ -125,86 +130,86 @@ impl Task for Renumber {
     type Output = (RelationshipId, Option<String>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let Relationship { id, state, .. } = Relationship::named(tx, &self.peer)?;
-        let old_number = Chosen::of(tx, id)?.number();
+        let Relationship { id, state, .. } = Relationship::resolve(tx, &self.peer)?;
+        let old_number = ChosenLabels::load_or_default(tx, id)?.customer_or_account();
         let peer = id.long();
         let (Label::Account(typed) | Label::Customer(typed)) = &self.label;
-        let typed = typed.as_deref().map(normalised);
+        let typed = typed.as_deref().map(normalise_label);
         match self.label {
             Label::Account(account) => SetAccount { peer, account }.run(tx)?,
             Label::Customer(customer) => SetCustomer { peer, customer }.run(tx)?,
         };
 
-        let labels = Chosen::of(tx, id)?;
-        if old_number != labels.clone().number() {
-            audit::note_deed(tx, id, Deed::Numbered);
+        let labels = ChosenLabels::load_or_default(tx, id)?;
+        if old_number != labels.clone().customer_or_account() {
+            audit::note_action(tx, id, AuditAction::Numbered);
         }
 
         let has_lost_number = state != PeerState::Closed
             && old_number != labels.account
             && old_number != labels.customer;
         if has_lost_number && let Some(lost) = &old_number {
-            unlink(tx, id, lost)?;
+            unlink_by_number(tx, id, lost)?;
         }
 
-        let number = labels.number();
+        let number = labels.customer_or_account();
         let should_link = number != old_number || number == typed;
         Ok((id, if should_link { number } else { None }))
     }
 }
 
 /// Unlinks a customer's records that carry this number, except those that were given to them.
-fn unlink(tx: &mut Tx<'_>, person: RelationshipId, number: &str) -> StepResult<()> {
+fn unlink_by_number(tx: &mut Tx<'_>, person: RelationshipId, number: &str) -> StepResult<()> {
     let mut links = Vec::new();
-    for row in rows_among(tx, &Key::all_among(person), usize::MAX)? {
-        let carried = record::present_in(tx, &row, &FieldName::known(NUMBER))?;
+    for row in load_indexed_records(tx, &Key::records_about(person), usize::MAX)? {
+        let carried = record::current_value_in(tx, &row, &FieldName::from_literal(NUMBER_FIELD))?;
         let carries_it =
-            carried.is_some_and(|carried| normalised(&carried.value.to_string()) == number);
-        if carries_it && about::given(tx, &row.path())?.is_empty() {
-            links.push((row.path(), Whose::Nobody));
+            carried.is_some_and(|carried| normalise_label(&carried.value.to_string()) == number);
+        if carries_it && subject::given_fields(tx, &row.path())?.is_empty() {
+            links.push((row.path(), RecordSubject::Nobody));
         }
     }
-    apply(tx, &links)
+    assign_subjects(tx, &links)
 }
 
 /// Finds the customer of each number, where exactly one has it. A person's home refuses.
 #[derive(Debug)]
-pub struct WithNumbers(pub Vec<String>);
+pub struct FindByNumbers(pub Vec<String>);
 
-impl Task for WithNumbers {
+impl Task for FindByNumbers {
     type Output = Vec<Option<RelationshipId>>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        Head::of(tx)?;
+        FeedHead::load_for_company(tx)?;
         self.0
             .iter()
-            .map(|number| Ok(with_number(tx, number)?.map(|peer| peer.id)))
+            .map(|number| Ok(find_by_number(tx, number)?.map(|peer| peer.id)))
             .collect()
     }
 }
 
 /// Whether and how a record is linked to a customer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum LinkStatus {
     /// It is about this customer, who has this petname.
     Linked(RelationshipId, String),
     /// It is about nobody, and carries the number of this customer.
-    Offered(RelationshipId, String),
+    Suggested(RelationshipId, String),
     /// It is about nobody, and no single customer has its number.
     Unlinked,
     /// It is about all customers.
     Everybody,
 }
 
-/// Returns the [`Standing`] of each of these records. A person's home refuses.
+/// Returns the [`LinkStatus`] of each of these records. A person's home refuses.
 #[derive(Debug)]
-pub struct Standings(pub Vec<RecordPath>);
+pub struct LinkStatuses(pub Vec<RecordPath>);
 
-impl Task for Standings {
-    type Output = Vec<Standing>;
+impl Task for LinkStatuses {
+    type Output = Vec<LinkStatus>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        Head::of(tx)?;
+        FeedHead::load_for_company(tx)?;
         self.0
             .iter()
             .map(|record| link_status(tx, record))
@@ -212,13 +217,13 @@ impl Task for Standings {
     }
 }
 
-fn link_status(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Standing> {
-    Ok(match about::whose(tx, record)? {
-        Whose::Peer(id) => Standing::Linked(id, Relationship::load(tx, id)?.petname),
-        Whose::Everybody => Standing::Everybody,
-        Whose::Ours | Whose::Nobody => match numbered(tx, record)? {
-            Some(peer) => Standing::Offered(peer.id, peer.petname),
-            None => Standing::Unlinked,
+fn link_status(tx: &Tx<'_>, record: &RecordPath) -> StepResult<LinkStatus> {
+    Ok(match subject::load_subject(tx, record)? {
+        RecordSubject::Peer(id) => LinkStatus::Linked(id, Relationship::load(tx, id)?.petname),
+        RecordSubject::Everybody => LinkStatus::Everybody,
+        RecordSubject::Ours | RecordSubject::Nobody => match find_by_records_number(tx, record)? {
+            Some(peer) => LinkStatus::Suggested(peer.id, peer.petname),
+            None => LinkStatus::Unlinked,
         },
     })
 }
@@ -236,8 +241,8 @@ impl Task for Link {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        match about::read(tx, &self.customer, Origin::Typed)? {
-            Whose::Peer(person) => link(tx, &[self.record], person),
+        match subject::resolve_subject(tx, &self.customer, NameOrigin::Typed)? {
+            RecordSubject::Peer(person) => link_records(tx, &[self.record], person),
             _ => Err(Refusal::AboutUnknown {
                 name: self.customer,
             }
@@ -257,13 +262,13 @@ impl Task for LinkByNumber {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<u64> {
         let mut links = Vec::new();
         for record in self.0 {
-            if about::whose(tx, &record)? == Whose::Nobody
-                && let Some(peer) = numbered(tx, &record)?
+            if subject::load_subject(tx, &record)? == RecordSubject::Nobody
+                && let Some(peer) = find_by_records_number(tx, &record)?
             {
-                links.push((record, Whose::Peer(peer.id)));
+                links.push((record, RecordSubject::Peer(peer.id)));
             }
         }
-        apply(tx, &links)?;
+        assign_subjects(tx, &links)?;
         Ok(links.len() as u64)
     }
 }

@@ -6,16 +6,17 @@ pub mod clues;
 mod holdings;
 pub mod parts;
 
-use self::{holdings::Holding, parts::Parts};
+use self::{holdings::HeldRecord, parts::Parts};
 use crate::{
     exchanges::{
-        offers::Personal,
+        offers::PersonalItem,
         rights::{
-            Answered, Contents, Covered, Item, Outcome, Place, Reply, Request, Right, Step,
-            SystemOutcome, Tally, Transfer, View, names,
+            Answered, Contents, Covered, Item, Outcome, PartBinding, Reply, Request, RequestStep,
+            RequestView, Right, SystemOutcome, Tally, Transfer,
             parcel::{self, Parcel},
-            rows::Slot,
-            tasks::{is_in_doubt, view},
+            path_covers,
+            rows::AuxiliaryRows,
+            tasks::{is_in_doubt, to_view},
         },
     },
     model::{
@@ -25,12 +26,12 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    operations::{checks::CHECK, customer_list},
+    operations::{checks::CHECK_KIND, customer_list},
     peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
     record::{self, SOURCE_TYPED, labels::Labels},
     sharing::{give_back, grant::Grant, systems::System},
     step::{
-        command::{Gone, Recipient, Whose},
+        command::{Recipient, RecordRemoval, RecordSubject},
         task::Task,
         tx::{StepResult, Tx},
     },
@@ -59,11 +60,11 @@ enum Ownership {
 
 /// All that a company holds about the person who made a request.
 struct Inventory {
-    own: Vec<Holding>,
+    own: Vec<HeldRecord>,
     /// The records that each system has put in, in the order of [`Plan::systems`].
-    of_systems: Vec<Vec<Holding>>,
-    grants: Vec<(Grant, Vec<Holding>)>,
-    shopping: Vec<(Personal, Holding)>,
+    of_systems: Vec<Vec<HeldRecord>>,
+    grants: Vec<(Grant, Vec<HeldRecord>)>,
+    shopping: Vec<(PersonalItem, HeldRecord)>,
 }
 
 impl Inventory {
@@ -97,7 +98,7 @@ pub struct Plan {
     /// For a rectification: the values to correct.
     pub corrections: Vec<Correction>,
     /// Whether the right is one that the node cannot carry out. Then only the systems have a part.
-    pub is_only_words: bool,
+    pub is_reply_only: bool,
     /// The systems that have given their part.
     pub systems: Vec<SystemOutcome>,
     /// The systems that have not.
@@ -105,22 +106,22 @@ pub struct Plan {
     /// For an erasure or a correction: those to whom lent values were passed on, and who have to be
     /// notified (GDPR, Article 19).
     pub recipients: Vec<Recipient>,
-    give: Vec<Item>,
+    disclose: Vec<Item>,
     /// Each record with the fields to erase. `None` erases the whole record.
     erase: Vec<(RecordPath, Option<Vec<FieldName>>)>,
     give_back: Vec<Grant>,
-    erase_shopping: Vec<Personal>,
+    erase_shopping: Vec<PersonalItem>,
 }
 
 impl Plan {
-    fn of(
+    fn prepare(
         tx: &Tx<'_>,
         peer: &Relationship,
         request: &Request,
-        step: Step,
+        step: RequestStep,
         keep: &[String],
     ) -> StepResult<Self> {
-        let Parts { given, waiting_for } = Parts::of(tx, request)?;
+        let Parts { given, waiting_for } = Parts::load(tx, request)?;
         let (systems, of_systems): (Vec<_>, Vec<_>) = given.into_iter().unzip();
         let mut plan = Self {
             systems,
@@ -133,21 +134,21 @@ impl Plan {
             plan.recipients = recipients_to_notify(tx, peer)?;
         }
         if !right.is_about_records() {
-            plan.is_only_words = true;
+            plan.is_reply_only = true;
             return Ok(plan);
         }
 
         let inventory = Inventory {
-            own: holdings::own(tx, peer)?,
+            own: holdings::load_own(tx, peer)?,
             of_systems,
-            grants: holdings::lent(tx, peer)?,
-            shopping: holdings::shopping(tx, peer)?,
+            grants: holdings::load_lent(tx, peer)?,
+            shopping: holdings::load_shopping(tx, peer)?,
         };
         // A typing mistake must not erase what was to be kept.
         if let Some(path) = keep.iter().find(|path| !inventory.has_path(path)) {
             return Err(Refusal::NothingToKeep {
                 path: path.clone(),
-                id: request.shown.to_string(),
+                id: request.shown_id.to_string(),
             }
             .into());
         }
@@ -159,19 +160,24 @@ impl Plan {
         match right {
             Right::Erase => plan.add_erasure(inventory, step, scope),
             Right::Rectify => {
-                let key = Slot::Corrections.key(request.key(), 0);
+                let key = AuxiliaryRows::Corrections.key(request.key(), 0);
                 let Contents(mut items) = tx.get(&key)?.unwrap_or_default();
                 // The company decides by the request's paths, so the values that came with it may
                 // not go beyond them.
-                items.retain(|item| scope.asked.iter().any(|path| is_exactly(path, &item.path)));
-                plan.correct(&inventory.own, items, keep);
+                items.retain(|item| {
+                    scope
+                        .asked
+                        .iter()
+                        .any(|path| names_field_or_record(path, &item.path))
+                });
+                plan.add_corrections(&inventory.own, items, keep);
             }
             _ => plan.add_disclosure(tx, peer, right, inventory, scope)?,
         }
         Ok(plan)
     }
 
-    fn add_erasure(&mut self, inventory: Inventory, step: Step, scope: Scope<'_>) {
+    fn add_erasure(&mut self, inventory: Inventory, step: RequestStep, scope: Scope<'_>) {
         // A partial erasure that names nothing to keep erases none of the company's own records.
         let own_kinds: Vec<String> = inventory
             .own
@@ -179,16 +185,16 @@ impl Plan {
             .map(|holding| holding.record.kind.to_string())
             .collect();
         let mut own_scope = scope;
-        if step == Step::Partly && scope.keep.is_empty() {
+        if step == RequestStep::Partly && scope.keep.is_empty() {
             own_scope.keep = &own_kinds;
         }
-        self.erase_own(inventory.own, own_scope);
+        self.add_own_erasures(inventory.own, own_scope);
 
         for (grant, copies) in inventory.grants {
-            self.erase_loan(grant, &copies, scope);
+            self.add_grant_return(grant, &copies, scope);
         }
         for (personal, holding) in inventory.shopping {
-            self.erase_whole(personal, &holding, scope);
+            self.add_shopping_erasure(personal, &holding, scope);
         }
     }
 
@@ -210,86 +216,88 @@ impl Plan {
             }
         }
 
-        let labels = Labels::of(tx)?;
+        let labels = Labels::load_or_default(tx)?;
         for holding in inventory.own {
-            let Some(mut holding) = self.choose(holding, Ownership::Own, scope) else {
+            let Some(mut holding) = self.select_fields(holding, Ownership::Own, scope) else {
                 continue;
             };
             if is_access {
-                holding.blank_anothers_criteria(tx)?;
-                self.enclose(holdings::former(tx, peer, &holding)?);
+                holding.blank_foreign_criteria(tx)?;
+                self.disclose_all(holdings::load_former_values(tx, peer, &holding)?);
             }
 
             let id = Value::text(holding.record.id.as_str());
             holding.fields.push((FieldName::id(), id));
-            labels.enclose(&holding.record.kind, &mut holding.fields);
+            labels.attach_to(&holding.record.kind, &mut holding.fields);
             let pseudonym = peer.pseudonym(&holding.record);
-            self.give.extend(holding.items(Some(pseudonym)));
+            self.disclose.extend(holding.into_items(Some(pseudonym)));
         }
 
         for (index, records) in inventory.of_systems.into_iter().enumerate() {
             for holding in records {
-                if let Some(holding) = self.choose(holding, Ownership::Own, scope) {
+                if let Some(holding) = self.select_fields(holding, Ownership::Own, scope) {
                     let system = &mut self.systems[index];
-                    parts::count(&mut system.given, &holding.record.kind, 1);
-                    self.give
-                        .extend(holdings::as_systems(peer, &system.name, holding).items(None));
+                    parts::add_to_count(&mut system.given, &holding.record.kind, 1);
+                    self.disclose.extend(
+                        holdings::to_disclosed_system_record(peer, &system.name, holding)
+                            .into_items(None),
+                    );
                 }
             }
         }
 
         for (grant, copies) in inventory.grants {
             for copy in copies {
-                if let Some(copy) = self.choose(copy, Ownership::Lent, scope) {
-                    self.give
-                        .extend(holdings::as_copy(peer, &grant, copy).items(None));
+                if let Some(copy) = self.select_fields(copy, Ownership::Lent, scope) {
+                    self.disclose
+                        .extend(holdings::to_disclosed_copy(peer, &grant, copy).into_items(None));
                 }
             }
         }
 
         for (_, holding) in inventory.shopping {
-            if let Some(holding) = self.choose(holding, Ownership::Own, scope) {
-                self.give.extend(holding.items(None));
+            if let Some(holding) = self.select_fields(holding, Ownership::Own, scope) {
+                self.disclose.extend(holding.into_items(None));
             }
         }
 
         if is_access && scope.asked.is_empty() {
-            self.enclose(holdings::log(tx, peer)?);
+            self.disclose_all(holdings::load_log(tx, peer)?);
         }
         Ok(())
     }
 
     /// Narrows a record to what is asked for and not kept, and counts both. `None` if nothing is
     /// left.
-    fn choose(
+    fn select_fields(
         &mut self,
-        mut holding: Holding,
+        mut holding: HeldRecord,
         ownership: Ownership,
         scope: Scope<'_>,
-    ) -> Option<Holding> {
+    ) -> Option<HeldRecord> {
         let mut asked = if scope.asked.is_empty() {
             holding
         } else {
-            holding.take(scope.asked)
+            holding.split_off(scope.asked)
         };
-        let kept = asked.take(scope.keep);
+        let kept = asked.split_off(scope.keep);
 
         let kind = &asked.record.kind;
-        count(&mut self.outcome.kept, kind, ownership, kept.names());
-        count(&mut self.outcome.done, kind, ownership, asked.names());
+        add_to_tally(&mut self.outcome.kept, kind, ownership, kept.field_names());
+        add_to_tally(&mut self.outcome.done, kind, ownership, asked.field_names());
         (!asked.fields.is_empty()).then_some(asked)
     }
 
     /// Discloses these records whole, whatever the scope.
-    fn enclose(&mut self, records: Vec<Holding>) {
+    fn disclose_all(&mut self, records: Vec<HeldRecord>) {
         for holding in records {
-            count(
+            add_to_tally(
                 &mut self.outcome.done,
                 &holding.record.kind,
                 Ownership::Own,
-                holding.names(),
+                holding.field_names(),
             );
-            self.give.extend(holding.items(None));
+            self.disclose.extend(holding.into_items(None));
         }
     }
 
@@ -298,7 +306,7 @@ impl Plan {
     /// says whether a path names something of them.
     fn decide_all_or_nothing(
         &mut self,
-        records: &[Holding],
+        records: &[HeldRecord],
         ownership: Ownership,
         scope: Scope<'_>,
         has_path: impl Fn(&str) -> bool,
@@ -315,18 +323,23 @@ impl Plan {
             &mut self.outcome.done
         };
         for holding in records {
-            count(tallies, &holding.record.kind, ownership, holding.names());
+            add_to_tally(
+                tallies,
+                &holding.record.kind,
+                ownership,
+                holding.field_names(),
+            );
         }
         !is_kept
     }
 
     /// Adds the erasure of the company's own records about the person.
-    fn erase_own(&mut self, own: Vec<Holding>, scope: Scope<'_>) {
+    fn add_own_erasures(&mut self, own: Vec<HeldRecord>, scope: Scope<'_>) {
         // Checks go all together or not at all. Otherwise a customer could have a later "no"
         // erased, and keep a "yes".
         let (checks, others): (Vec<_>, Vec<_>) = own
             .into_iter()
-            .partition(|holding| holding.record.kind.as_str() == CHECK);
+            .partition(|holding| holding.record.kind.as_str() == CHECK_KIND);
         let has_path = |path: &str| checks.iter().any(|check| check.has_path(path));
         if self.decide_all_or_nothing(&checks, Ownership::Own, scope, has_path) {
             self.erase
@@ -335,16 +348,21 @@ impl Plan {
 
         for holding in others {
             let field_count = holding.fields.len();
-            if let Some(selected) = self.choose(holding, Ownership::Own, scope) {
+            if let Some(selected) = self.select_fields(holding, Ownership::Own, scope) {
                 let is_partial = selected.fields.len() < field_count;
-                let only = is_partial.then(|| selected.names().cloned().collect());
+                let only = is_partial.then(|| selected.field_names().cloned().collect());
                 self.erase.push((selected.record, only));
             }
         }
     }
 
     /// Adds the erasure of a quote request or a choice, which can only be erased whole.
-    fn erase_whole(&mut self, personal: Personal, holding: &Holding, scope: Scope<'_>) {
+    fn add_shopping_erasure(
+        &mut self,
+        personal: PersonalItem,
+        holding: &HeldRecord,
+        scope: Scope<'_>,
+    ) {
         let records = std::slice::from_ref(holding);
         if self.decide_all_or_nothing(records, Ownership::Own, scope, |path| {
             holding.has_path(path)
@@ -354,7 +372,7 @@ impl Plan {
     }
 
     /// Adds the return of a grant with its copies. A holder can only give back a whole grant.
-    fn erase_loan(&mut self, grant: Grant, copies: &[Holding], scope: Scope<'_>) {
+    fn add_grant_return(&mut self, grant: Grant, copies: &[HeldRecord], scope: Scope<'_>) {
         if self.decide_all_or_nothing(copies, Ownership::Lent, scope, |path| {
             lends_path(&grant, path)
         }) {
@@ -364,22 +382,22 @@ impl Plan {
 
     /// Matches the values that the person sent to the company's fields, and adds the corrections
     /// that are not kept.
-    fn correct(&mut self, own: &[Holding], items: Vec<Item>, keep: &[String]) {
+    fn add_corrections(&mut self, own: &[HeldRecord], items: Vec<Item>, keep: &[String]) {
         // Only a new check changes a result. Otherwise the customer's own claim would stand beside
         // the issuer's name.
         let (checks, items): (Vec<_>, Vec<_>) = items
             .into_iter()
-            .partition(|item| item.path.record.kind.as_str() == CHECK);
+            .partition(|item| item.path.record.kind.as_str() == CHECK_KIND);
         for of_record in checks.chunk_by(|one, next| one.path.record == next.path.record) {
             let kind = &of_record[0].path.record.kind;
             let fields = of_record.iter().map(|item| &item.path.field);
-            count(&mut self.outcome.kept, kind, Ownership::Own, fields);
+            add_to_tally(&mut self.outcome.kept, kind, Ownership::Own, fields);
         }
 
         let mut matched = Vec::new();
         for item in items {
             let new = item.value;
-            match holdings::meant(own, &item.path) {
+            match holdings::find_corrected_field(own, &item.path) {
                 Some((path, old)) => matched.push(Correction {
                     path,
                     old: Some(old),
@@ -395,19 +413,22 @@ impl Plan {
 
         let scope = Scope { asked: &[], keep };
         for of_record in matched.chunk_by(|one, next| one.path.record == next.path.record) {
-            let corrected = Holding {
+            let corrected = HeldRecord {
                 record: of_record[0].path.record.clone(),
                 fields: of_record
                     .iter()
                     .map(|correction| (correction.path.field.clone(), correction.new.clone()))
                     .collect(),
             };
-            let Some(selected) = self.choose(corrected, Ownership::Own, scope) else {
+            let Some(selected) = self.select_fields(corrected, Ownership::Own, scope) else {
                 continue;
             };
 
             for correction in of_record {
-                if selected.names().any(|name| *name == correction.path.field) {
+                if selected
+                    .field_names()
+                    .any(|name| *name == correction.path.field)
+                {
                     self.corrections.push(correction.clone());
                 }
             }
@@ -431,9 +452,9 @@ impl Plan {
                     }
                 }
             }
-            tx.removed.push(Gone {
+            tx.removed_records.push(RecordRemoval {
                 record,
-                whose: Whose::Peer(peer.id),
+                subject: RecordSubject::Peer(peer.id),
                 fields,
             });
         }
@@ -448,14 +469,15 @@ impl Plan {
         for correction in self.corrections {
             if correction.old.is_some() {
                 // It counts as typed, so that importing the old file again does not undo it.
-                let written = record::write(tx, &correction.path, correction.new, SOURCE_TYPED)?;
-                tx.received.push(written);
+                let written =
+                    record::write_field(tx, &correction.path, correction.new, SOURCE_TYPED)?;
+                tx.received_fields.push(written);
             }
         }
 
-        let parts = seal_parts(tx, peer, request, self.give)?;
+        let parts = seal_parts(tx, peer, request, self.disclose)?;
         Ok(Outcome {
-            parts: Parcel::pack(tx, request, parts),
+            parts: Parcel::store_outgoing(tx, request, parts),
             ..self.outcome
         })
     }
@@ -471,13 +493,13 @@ fn seal_parts(
 ) -> StepResult<Vec<Vec<u8>>> {
     let no_key = || Refusal::TakesNoAnswer {
         peer: peer.petname.clone(),
-        id: request.shown.to_string(),
+        id: request.shown_id.to_string(),
     };
 
     let mut parts = Vec::new();
-    for (part, contents) in (0..).zip(Contents::cut(items)) {
+    for (part, contents) in (0..).zip(Contents::split(items)) {
         let key = request.answer_key.as_ref().ok_or_else(no_key)?;
-        let position = Place {
+        let position = PartBinding {
             tag: &peer.tag,
             request: request.body.request,
             part,
@@ -489,7 +511,7 @@ fn seal_parts(
 
 /// Those to whom the company has passed on values that this person lent.
 fn recipients_to_notify(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Recipient>> {
-    Ok(Grant::with(tx, peer.id)?
+    Ok(Grant::load_all_with(tx, peer.id)?
         .into_iter()
         .filter(|grant| !grant.is_ours())
         .flat_map(|grant| grant.recipients)
@@ -502,7 +524,7 @@ fn lends_path(grant: &Grant, path: &str) -> bool {
     let mut unrevoked = grant
         .selectors
         .iter()
-        .filter(|lent| lent.taken_back.is_none());
+        .filter(|lent| lent.revoked_at.is_none());
     unrevoked.any(|lent| {
         let selector = &lent.selector;
         let id = match selector {
@@ -510,7 +532,7 @@ fn lends_path(grant: &Grant, path: &str) -> bool {
             // A column covers whichever record the path names.
             Selector::Column { .. } => path.split('/').nth(1).unwrap_or_default(),
         };
-        names(
+        path_covers(
             path,
             selector.kind().as_str(),
             id,
@@ -528,13 +550,19 @@ impl Task for Preview {
     type Output = Option<Plan>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Plan>> {
-        let request = Request::named(tx, &self.0)?;
+        let request = Request::find_by_prefix(tx, &self.0)?;
         if request.is_ours || request.is_over() {
             return Ok(None);
         }
 
         let peer = Relationship::load(tx, request.relationship)?;
-        Ok(Some(Plan::of(tx, &peer, &request, Step::Done, &[])?))
+        Ok(Some(Plan::prepare(
+            tx,
+            &peer,
+            &request,
+            RequestStep::Done,
+            &[],
+        )?))
     }
 }
 
@@ -553,25 +581,25 @@ pub struct Fulfil {
 }
 
 impl Task for Fulfil {
-    type Output = View;
+    type Output = RequestView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Self { reply, keep, until } = self;
-        let mut request = reply.checked(tx)?;
+        let mut request = reply.load_permitted_request(tx)?;
         let right = request.body.right;
         let step = reply.step;
-        let id = request.shown.to_string();
-        let may_keep = step == Step::Partly && right.is_about_records();
+        let id = request.shown_id.to_string();
+        let may_keep = step == RequestStep::Partly && right.is_about_records();
         if !may_keep && (!keep.is_empty() || until.is_some()) {
             return Err(Refusal::KeepsOnlyPartly { id }.into());
         }
 
-        let is_fulfilment = matches!(step, Step::Done | Step::Partly);
-        if is_fulfilment && Unreviewed::of(tx)?.systems {
+        let is_fulfilment = matches!(step, RequestStep::Done | RequestStep::Partly);
+        if is_fulfilment && Unreviewed::load_or_default(tx)?.systems {
             return Err(Refusal::SystemsUnreviewed {}.into());
         }
 
-        let systems = System::all(tx)?;
+        let systems = System::load_all(tx)?;
         let has_work =
             right.is_about_records() || systems.iter().any(|system| system.answers_rights);
         if !is_fulfilment || !has_work {
@@ -583,7 +611,7 @@ impl Task for Fulfil {
 
         let peer = Relationship::load(tx, request.relationship)?;
         require_answerable(tx, &peer, &request)?;
-        let mut plan = Plan::of(tx, &peer, &request, step, &keep)?;
+        let mut plan = Plan::prepare(tx, &peer, &request, step, &keep)?;
         if !plan.waiting_for.is_empty() {
             // Waiting would not help while the systems are not shown the request.
             if is_in_doubt(tx, &peer)? {
@@ -608,7 +636,7 @@ impl Task for Fulfil {
                 .collect();
         }
 
-        if !plan.is_only_words {
+        if !plan.is_reply_only {
             request.outcome = Some(Outcome {
                 until,
                 ..plan.carry_out(tx, &peer, &request)?
@@ -617,14 +645,14 @@ impl Task for Fulfil {
 
         let mut body = Answered {
             explanation: reply.explanation,
-            ..request.step(step, tx.wall())
+            ..request.plain_step(step, tx.wall())
         };
-        say_what_is_kept(&mut body, &covered.systems);
+        mark_partial_if_systems_keep(&mut body, &covered.systems);
         request.covered = (covered != Covered::default()).then_some(covered);
 
-        log::append_with(tx, &peer, &body, &request.answer_extras(), None)?;
-        request.take(tx, body)?;
-        view(tx, request)
+        log::append_with_extras(tx, &peer, &body, &request.answer_extras(), None)?;
+        request.record_step(tx, body)?;
+        to_view(tx, request)
     }
 }
 
@@ -641,11 +669,11 @@ fn require_answerable(tx: &Tx<'_>, peer: &Relationship, request: &Request) -> St
     }
 
     if let Some(corrections) = Parcel::find(tx, peer.id, request.body.request)?
-        && corrections.transfer() != Transfer::Complete
+        && corrections.progress() != Transfer::Complete
     {
         return Err(Refusal::CorrectionsMissing {
             peer: peer.petname.clone(),
-            id: request.shown.to_string(),
+            id: request.shown_id.to_string(),
         }
         .into());
     }
@@ -655,7 +683,7 @@ fn require_answerable(tx: &Tx<'_>, peer: &Relationship, request: &Request) -> St
 /// Links records that are about nobody to the asker, and answers in the same step. A refused answer
 /// links nothing.
 #[derive(Debug)]
-pub struct Including {
+pub struct LinkAndFulfil {
     /// The records to link. Only the answers `Done` and `Partly` to access, portability and erasure
     /// may have any.
     pub records: Vec<RecordPath>,
@@ -663,22 +691,22 @@ pub struct Including {
     pub answer: Fulfil,
 }
 
-impl Task for Including {
-    type Output = View;
+impl Task for LinkAndFulfil {
+    type Output = RequestView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RequestView> {
         if !self.records.is_empty() {
             let reply = &self.answer.reply;
-            let request = reply.checked(tx)?;
-            if !matches!(reply.step, Step::Done | Step::Partly)
-                || !clues::takes_records(request.body.right)
+            let request = reply.load_permitted_request(tx)?;
+            if !matches!(reply.step, RequestStep::Done | RequestStep::Partly)
+                || !clues::covers_all_records(request.body.right)
             {
                 return Err(Refusal::IncludesNothing {
-                    id: request.shown.to_string(),
+                    id: request.shown_id.to_string(),
                 }
                 .into());
             }
-            customer_list::link(tx, &self.records, request.relationship)?;
+            customer_list::link_records(tx, &self.records, request.relationship)?;
         }
         self.answer.run(tx)
     }
@@ -686,7 +714,7 @@ impl Task for Including {
 
 /// Makes an answer partial if a system keeps something. Without a ground of its own it gets those
 /// of the systems, which an older program would not show.
-fn say_what_is_kept(answer: &mut Answered, systems: &[SystemOutcome]) {
+fn mark_partial_if_systems_keep(answer: &mut Answered, systems: &[SystemOutcome]) {
     let mut grounds: Vec<&str> = systems
         .iter()
         .flat_map(|system| &system.kept)
@@ -695,7 +723,7 @@ fn say_what_is_kept(answer: &mut Answered, systems: &[SystemOutcome]) {
     grounds.sort_unstable();
     grounds.dedup();
     if !grounds.is_empty() {
-        answer.step = Step::Partly;
+        answer.step = RequestStep::Partly;
         let ground = &mut answer.explanation.ground;
         if ground.trim().is_empty() {
             *ground = grounds.join("; ");
@@ -705,7 +733,7 @@ fn say_what_is_kept(answer: &mut Answered, systems: &[SystemOutcome]) {
 }
 
 /// Whether a path is this field or its record. A kind or a `*` names no value to correct.
-fn is_exactly(path: &str, field: &FieldPath) -> bool {
+fn names_field_or_record(path: &str, field: &FieldPath) -> bool {
     match path.parse() {
         Ok(Path::Field(named)) => named == *field,
         Ok(Path::Record(record)) => record == field.record,
@@ -714,7 +742,7 @@ fn is_exactly(path: &str, field: &FieldPath) -> bool {
 }
 
 /// Counts one record and its fields in a sorted list of tallies, unless it has no fields.
-fn count<'f>(
+fn add_to_tally<'f>(
     tallies: &mut Vec<Tally>,
     kind: &Kind,
     ownership: Ownership,

@@ -8,10 +8,10 @@
 //!
 //! A large file is planned first (`plan`), which settles most of its items without matching them.
 
+mod field_groups;
 mod holders;
 mod matching;
 mod payment;
-mod places;
 mod plan;
 #[cfg(test)]
 mod tests;
@@ -19,36 +19,37 @@ mod undo;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use field_groups::{ExistingRecord, FieldGroup, GroupId};
 use holders::{FieldIs, Holders};
-use matching::{Circumstances, Who};
-use places::{ExistingRecord, Place, Slot};
-pub use plan::{Plan, Tagging};
-use undo::{FieldChange, ImportRow, Wrote};
-pub use undo::{Imports, Undone, undo};
+use matching::{MatchContext, MatchedRecord};
+pub use plan::{Plan, TagItems};
+use undo::{FieldChange, ImportRow, RecordUndo};
+pub use undo::{ListImports, Undone, undo};
 
 use crate::{
     model::{
         id::ImportId,
-        limits::{BROUGHT_MAX, HELD_BACK_MAX, SOURCE_MAX_BYTES},
+        limits::{HELD_BACK_MAX, IMPORT_LISTED_MAX, SOURCE_MAX_BYTES},
         path::{FieldName, Kind, RecordId, RecordPath},
         refusal::Refusal,
         schema::Schema,
         value::Value,
     },
     peer::{
-        about,
         petname::{EVERYBODY, NOBODY},
+        subject,
     },
     record::{
         self, Counts, RecordRow, SOURCE_TYPED,
         import_digests::ImportDigests,
-        writing::{Tombstones, Writing, add},
+        writing::{RecordEditor, Tombstones, add_to_counts},
     },
     sharing::gift,
     step::{
         command::{
-            AboutOtherView, BroughtView, Consent, HeldBackView, ImportItem, ImportPage,
-            ImportSoFar, ImportedView, Removed, Settled, WatchEvent, Whose, Written,
+            AboutOtherView, Consent, HeldBackView, ImportItem, ImportPage, ImportProgress,
+            ImportedRecordView, ImportedView, PlannedRecord, RecordSubject, RemovedField,
+            WatchEvent, WrittenField,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -58,7 +59,7 @@ use crate::{
 
 /// Many exports omit these binary fields, so their absence from a card does not mean that they were
 /// removed.
-const LEFT_OUT: [&str; 4] = ["photo", "logo", "sound", "key"];
+const OFTEN_OMITTED: [&str; 4] = ["photo", "logo", "sound", "key"];
 
 /// What an import would do, or did, to one record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,7 +74,7 @@ pub enum ImportOutcome {
 
 /// The record that an item was matched to, and what happened to it.
 #[derive(Debug)]
-pub struct Taken {
+pub struct ItemResult {
     /// The record's path.
     pub record: RecordPath,
     /// What the item did to the record.
@@ -81,7 +82,7 @@ pub struct Taken {
     name: Option<String>,
 }
 
-impl Taken {
+impl ItemResult {
     fn unchanged(record: RecordPath, name: Option<String>) -> Self {
         Self {
             record,
@@ -97,11 +98,11 @@ pub struct Imported {
     /// What the user is shown.
     pub view: ImportedView,
     /// The fields that were written.
-    pub written: Vec<Written>,
+    pub written: Vec<WrittenField>,
     /// The fields that a newer card no longer has.
-    pub gone: Vec<Removed>,
+    pub removed: Vec<RemovedField>,
     /// The new subjects of records that were about nobody or did not exist.
-    pub about: Vec<(RecordPath, Whose)>,
+    pub about: Vec<(RecordPath, RecordSubject)>,
 }
 
 /// The state of an import during one step.
@@ -111,8 +112,8 @@ pub struct Import {
     source: String,
     dry_run: bool,
     consent: Consent,
-    me: RecordPath,
-    me_tag: [u8; 16],
+    own_card: RecordPath,
+    own_card_tag: [u8; 16],
     /// Whether the file is the person's own card.
     is_me: bool,
     /// Whether somebody watches for an event of each field.
@@ -121,23 +122,23 @@ pub struct Import {
     holders: Holders,
     added: Counts,
     /// What undoing this step needs.
-    wrote: Vec<Wrote>,
+    undo_log: Vec<RecordUndo>,
     /// The subjects that this step has assigned to records. They are stored only when the step
     /// ends.
-    assigned: BTreeMap<[u8; 16], Whose>,
-    done: Imported,
+    assigned: BTreeMap<[u8; 16], RecordSubject>,
+    result: Imported,
 }
 
 impl Import {
-    /// Begins a page. Its items are passed to [`Import::take`] one by one.
+    /// Begins a page. Its items are passed to [`Import::import_item`] one by one.
     ///
     /// # Errors
     /// `StoreFault` if the store fails or is damaged.
     pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> StoreResult<Self> {
         let tombstones = if tx.has_any(&Key::table(Table::Tombstones))? {
-            Tombstones::Some
+            Tombstones::Possible
         } else {
-            Tombstones::None
+            Tombstones::Absent
         };
         let ImportPage {
             mut source,
@@ -145,7 +146,7 @@ impl Import {
             consent,
             is_me,
             is_watched,
-            so_far,
+            progress: so_far,
             ..
         } = page;
 
@@ -157,7 +158,7 @@ impl Import {
             continued => continued,
         };
         let view = ImportedView {
-            so_far: ImportSoFar { import, ..so_far },
+            progress: ImportProgress { import, ..so_far },
             ..ImportedView::default()
         };
 
@@ -166,19 +167,19 @@ impl Import {
             source,
             dry_run,
             consent,
-            me: own_card(),
-            me_tag: tx.record_tag(&own_card()),
+            own_card: own_card_path(),
+            own_card_tag: tx.record_tag(&own_card_path()),
             is_me,
             is_watched,
             tombstones,
-            holders: Holders::of(tx)?,
+            holders: Holders::new(tx)?,
             added: Counts::default(),
-            wrote: Vec::new(),
+            undo_log: Vec::new(),
             assigned: BTreeMap::new(),
-            done: Imported {
+            result: Imported {
                 view,
                 written: Vec::new(),
-                gone: Vec::new(),
+                removed: Vec::new(),
                 about: Vec::new(),
             },
         })
@@ -189,24 +190,24 @@ impl Import {
     ///
     /// # Errors
     /// `StepError::Refused` if a value or the number of fields exceeds the limits.
-    pub fn take(
+    pub fn import_item(
         &mut self,
         tx: &mut Tx<'_>,
         item: ImportItem,
-        settled: Option<Settled>,
-    ) -> StepResult<Taken> {
-        record::answers::refuse_writing(&item.record.kind)?;
+        settled: Option<PlannedRecord>,
+    ) -> StepResult<ItemResult> {
+        record::answers::reject_computed_kind(&item.record.kind)?;
         if let Some(settled) = settled
-            && self.may_write_whole(tx, &item, settled)?
+            && self.may_insert_directly(tx, &item, settled)?
         {
-            return self.write_whole(tx, item, settled);
+            return self.insert_directly(tx, item, settled);
         }
 
         let named_subject = read_subject(tx, &item)?;
-        let default_subject = if about::is_companys(tx)? {
-            Whose::Nobody
+        let default_subject = if subject::is_company(tx)? {
+            RecordSubject::Nobody
         } else {
-            Whose::Ours
+            RecordSubject::Ours
         };
         let subject = named_subject.unwrap_or(default_subject);
 
@@ -217,23 +218,27 @@ impl Import {
             && !self.is_me
             && !self.admits_other_subject(tx, row, &matched.record, &item, old_subject)?
         {
-            return Ok(Taken::unchanged(matched.record, None));
+            return Ok(ItemResult::unchanged(matched.record, None));
         }
 
-        self.done.view.so_far.taken.insert(short(matched.tag));
+        self.result
+            .view
+            .progress
+            .matched_tags
+            .insert(short_tag(matched.tag));
         let name = self.listed_name(&item);
         let record = matched.record.clone();
         if matched.stays_removed {
-            self.done.view.stay_removed += 1;
-            return Ok(Taken::unchanged(record, name));
+            self.result.view.stay_removed += 1;
+            return Ok(ItemResult::unchanged(record, name));
         }
 
         let mut writing = self.start_writing(tx, &record, &mut matched)?;
         let changes = self.apply_fields(tx, &mut writing, item, &matched)?;
 
-        let record_exists = changes.any || !writing.is_new;
+        let record_exists = changes.is_changed || !writing.is_new;
         let is_assigned = named_subject.is_some() && old_subject != subject && record_exists;
-        let outcome = if !changes.any && !is_assigned {
+        let outcome = if !changes.is_changed && !is_assigned {
             ImportOutcome::Unchanged
         } else if writing.is_new {
             ImportOutcome::New
@@ -244,14 +249,14 @@ impl Import {
         if !self.dry_run {
             if is_assigned {
                 self.assigned.insert(matched.tag, subject);
-                self.done.about.push((record.clone(), subject));
+                self.result.about.push((record.clone(), subject));
             }
             self.finish_writing(tx, writing, matched.tag, changes)?;
             if outcome != ImportOutcome::Unchanged || !matched.is_known_by_identifier {
-                matched.remember(tx)?;
+                matched.store_identities(tx)?;
             }
         }
-        Ok(Taken {
+        Ok(ItemResult {
             record,
             outcome,
             name,
@@ -263,29 +268,29 @@ impl Import {
         &self,
         tx: &Tx<'_>,
         item: &ImportItem,
-        settled: Option<Settled>,
-        named_subject: Option<Whose>,
-    ) -> StepResult<(Who, Option<Whose>)> {
-        let taken = &self.done.view.so_far.taken;
-        let context = Circumstances {
-            me: &self.me,
-            me_tag: self.me_tag,
+        settled: Option<PlannedRecord>,
+        named_subject: Option<RecordSubject>,
+    ) -> StepResult<(MatchedRecord, Option<RecordSubject>)> {
+        let taken = &self.result.view.progress.matched_tags;
+        let context = MatchContext {
+            own_card: &self.own_card,
+            own_card_tag: self.own_card_tag,
             is_me: self.is_me,
-            said: named_subject,
+            subject: named_subject,
             assigned: &self.assigned,
-            is_taken: &|record| taken.contains(&short(record)),
-            some_were_removed: self.tombstones == Tombstones::Some,
+            is_taken: &|record| taken.contains(&short_tag(record)),
+            some_were_removed: self.tombstones == Tombstones::Possible,
         };
 
         let matched = if let Some(settled) = settled
-            && let Some(matched) = Who::of_settled(tx, item, settled, &context)?
+            && let Some(matched) = MatchedRecord::find_settled(tx, item, settled, &context)?
         {
             matched
         } else {
-            Who::of(tx, item, &context)?
+            MatchedRecord::find(tx, item, &context)?
         };
         let subject = match matched.row {
-            Some(_) => Some(context.whose(tx, &matched.record)?),
+            Some(_) => Some(context.subject_of(tx, &matched.record)?),
             None => None,
         };
         Ok((matched, subject))
@@ -299,22 +304,22 @@ impl Import {
         row: &RecordRow,
         record: &RecordPath,
         item: &ImportItem,
-        old_subject: Whose,
+        old_subject: RecordSubject,
     ) -> StepResult<bool> {
         // An item that names nobody and has no new value changes nothing, so it is not reported.
-        if item.about.is_none() && holds_all(tx, row, item)? {
+        if item.about.is_none() && has_all_values(tx, row, item)? {
             return Ok(false);
         }
-        if old_subject == Whose::Nobody && matching::may_be_assigned(tx, row, item)? {
+        if old_subject == RecordSubject::Nobody && matching::may_be_assigned(tx, row, item)? {
             return Ok(true);
         }
 
         let about = match old_subject {
-            Whose::Peer(peer) => about::word_for(tx, peer)?,
-            Whose::Everybody => EVERYBODY.to_owned(),
-            Whose::Ours | Whose::Nobody => NOBODY.to_owned(),
+            RecordSubject::Peer(peer) => subject::unambiguous_name(tx, peer)?,
+            RecordSubject::Everybody => EVERYBODY.to_owned(),
+            RecordSubject::Ours | RecordSubject::Nobody => NOBODY.to_owned(),
         };
-        self.done.view.about_others.push(AboutOtherView {
+        self.result.view.about_others.push(AboutOtherView {
             record: record.clone(),
             about,
         });
@@ -327,20 +332,20 @@ impl Import {
         &self,
         tx: &Tx<'_>,
         record: &'r RecordPath,
-        matched: &mut Who,
-    ) -> StepResult<Writing<'r>> {
-        let mut writing = Writing::of(tx, record, matched.row.take(), self.tombstones)?;
-        let mut digests = if writing.is_new && self.tombstones == Tombstones::None {
-            ImportDigests::none(matched.tag)
+        matched: &mut MatchedRecord,
+    ) -> StepResult<RecordEditor<'r>> {
+        let mut writing = RecordEditor::from_row(tx, record, matched.row.take(), self.tombstones)?;
+        let mut digests = if writing.is_new && self.tombstones == Tombstones::Absent {
+            ImportDigests::empty(matched.tag)
         } else {
             ImportDigests::load(tx, matched.tag)?
         };
         if writing.is_new {
             // A removed record is imported again in full.
-            digests.forget();
+            digests.clear();
         }
 
-        writing.brought = Some(digests);
+        writing.import_digests = Some(digests);
         Ok(writing)
     }
 
@@ -348,15 +353,15 @@ impl Import {
     fn finish_writing(
         &mut self,
         tx: &mut Tx<'_>,
-        writing: Writing<'_>,
+        writing: RecordEditor<'_>,
         tag: [u8; 16],
         changes: FieldChanges,
     ) -> StepResult<()> {
-        if changes.any {
-            self.wrote.push(Wrote {
+        if changes.is_changed {
+            self.undo_log.push(RecordUndo {
                 kind: tx.kind_tag(&writing.record.kind),
                 record: tag,
-                made: writing.is_new,
+                is_created: writing.is_new,
                 fields: changes.fields,
             });
         }
@@ -372,44 +377,40 @@ impl Import {
     fn apply_fields(
         &mut self,
         tx: &mut Tx<'_>,
-        writing: &mut Writing<'_>,
+        writing: &mut RecordEditor<'_>,
         item: ImportItem,
-        matched: &Who,
+        matched: &MatchedRecord,
     ) -> StepResult<FieldChanges> {
         // A card is complete, so a missing field was removed. A table's row holds only some fields.
-        let identifier = item.identity.given.as_ref();
+        let identifier = item.identity.source_id.as_ref();
         let is_card = identifier.is_some_and(|given| given.starts_with("uid:"));
         let is_complete = is_card && matched.is_known_by_identifier;
 
-        let existing = Standing { tx, writing };
-        let groups = places::arrange(&matched.record.kind, item.fields, &existing)?;
-        let mut missing = writing.left_by(&groups, &self.source);
+        let existing = StoredRecord { tx, writing };
+        let groups = field_groups::arrange(&matched.record.kind, item.fields, &existing)?;
+        let mut missing = writing.missing_fields(&groups, &self.source);
 
         let mut changes = FieldChanges::default();
-        for Slot {
-            place: group,
-            fields,
-        } in groups
-        {
+        for FieldGroup { id: group, fields } in groups {
             let missing_here = missing.remove(&group).unwrap_or_default();
             let new_values = self.select_new_values(tx, writing, fields)?;
 
             // A changed address must not keep parts of the old one.
             let replaces_value = new_values
                 .iter()
-                .any(|(name, _)| writing.place(name).is_ok());
+                .any(|(name, _)| writing.search(name).is_ok());
             let obsolete = if is_complete || replaces_value {
                 missing_here
             } else {
                 Vec::new()
             };
-            self.change(tx, writing, new_values, obsolete, &mut changes)?;
+            self.change_group(tx, writing, new_values, obsolete, &mut changes)?;
         }
 
         if is_complete {
             for (group, obsolete) in missing {
-                if !LEFT_OUT.contains(&group.thing()) {
-                    self.change(tx, writing, Vec::new(), obsolete, &mut changes)?;
+                if !OFTEN_OMITTED.contains(&group.name()) {
+                    self.change_group(tx, writing, Vec::new(), obsolete, &mut changes)?;
                 }
             }
         }
@@ -421,16 +422,16 @@ impl Import {
     fn select_new_values(
         &mut self,
         tx: &Tx<'_>,
-        writing: &mut Writing<'_>,
+        writing: &mut RecordEditor<'_>,
         fields: Vec<(FieldName, Value)>,
     ) -> StepResult<Vec<(FieldName, Value)>> {
         let mut new_values = Vec::new();
         for (name, value) in fields {
-            let was_imported = writing.was_brought(tx, &name, &value)?;
+            let was_imported = writing.was_imported(tx, &name, &value)?;
             if self.dry_run
                 && let Some(stored) = writing.value(tx, &name)?
             {
-                let compared = self.done.view.compared.entry(name.clone()).or_default();
+                let compared = self.result.view.compared.entry(name.clone()).or_default();
                 compared.known += 1;
                 if !was_imported && stored != value {
                     compared.replaced += 1;
@@ -441,8 +442,8 @@ impl Import {
             if was_imported {
                 continue;
             }
-            if writing.holds(tx, &name, &value)? {
-                writing.note_brought(tx, &name, &value);
+            if writing.has_value(tx, &name, &value)? {
+                writing.note_imported(tx, &name, &value);
                 continue;
             }
             new_values.push(check_value(writing.record, name, value)?);
@@ -452,31 +453,31 @@ impl Import {
 
     /// Whether an item can take the fast path: its record never existed, its fields need no
     /// arranging, and nobody has to be notified of it.
-    fn may_write_whole(
+    fn may_insert_directly(
         &mut self,
         tx: &Tx<'_>,
         item: &ImportItem,
-        settled: Settled,
+        settled: PlannedRecord,
     ) -> StoreResult<bool> {
         let is_plain = !item.fields.is_empty()
             && item.about.is_none()
-            && !places::has_lists(&item.record.kind)
+            && !field_groups::has_lists(&item.record.kind)
             && !gift::is_given(&item.record);
         Ok(is_plain
             && !self.is_watched
-            && record::is_unused(tx, settled.kind, settled.tag)?
-            && !self.holders.follow_new(tx, item)?)
+            && record::is_tag_unused(tx, settled.kind, settled.tag)?
+            && !self.holders.would_follow_new(tx, item)?)
     }
 
     /// The fast path, which inserts a new record without a path or an event for each field.
-    fn write_whole(
+    fn insert_directly(
         &mut self,
         tx: &mut Tx<'_>,
         item: ImportItem,
-        settled: Settled,
-    ) -> StepResult<Taken> {
+        settled: PlannedRecord,
+    ) -> StepResult<ItemResult> {
         let name = self.listed_name(&item);
-        let Settled { kind, tag } = settled;
+        let PlannedRecord { kind, tag } = settled;
         let ImportItem { record, fields, .. } = item;
         let fields = fields
             .into_iter()
@@ -484,20 +485,24 @@ impl Import {
             .collect::<Result<_, _>>()?;
 
         if !self.dry_run {
-            let added = record::insert(tx, kind, tag, &record, fields, &self.source)?;
+            let added = record::insert_record(tx, kind, tag, &record, fields, &self.source)?;
             self.added.records += added.records;
             self.added.fields += added.fields;
-            self.wrote.push(Wrote {
+            self.undo_log.push(RecordUndo {
                 kind,
                 record: tag,
-                made: true,
+                is_created: true,
                 fields: Vec::new(),
             });
         }
 
-        self.done.view.so_far.taken.insert(short(tag));
-        self.done.view.written_whole += 1;
-        Ok(Taken {
+        self.result
+            .view
+            .progress
+            .matched_tags
+            .insert(short_tag(tag));
+        self.result.view.written_whole += 1;
+        Ok(ItemResult {
             record,
             outcome: ImportOutcome::New,
             name,
@@ -506,18 +511,18 @@ impl Import {
 
     /// The item's display name, unless the answer's list of records is full.
     fn listed_name(&self, item: &ImportItem) -> Option<String> {
-        if self.done.view.brought.len() >= BROUGHT_MAX {
+        if self.result.view.listed_records.len() >= IMPORT_LISTED_MAX {
             return None;
         }
-        name_of(item)
+        display_name(item)
     }
 
     /// Writes and removes the fields of one group, unless one of them is lent and consent is
     /// missing.
-    fn change(
+    fn change_group(
         &mut self,
         tx: &mut Tx<'_>,
-        writing: &mut Writing<'_>,
+        writing: &mut RecordEditor<'_>,
         new_values: Vec<(FieldName, Value)>,
         obsolete: Vec<FieldName>,
         changes: &mut FieldChanges,
@@ -527,16 +532,16 @@ impl Import {
         }
 
         // A record that never existed cannot be lent.
-        let may_be_lent = !writing.is_new || self.tombstones == Tombstones::Some;
+        let may_be_lent = !writing.is_new || self.tombstones == Tombstones::Possible;
         if self.consent == Consent::Missing && may_be_lent {
             let lent_changes = self.find_lent_changes(tx, writing, &new_values, &obsolete)?;
             if !lent_changes.is_empty() {
-                hold_back(&mut self.done.view, lent_changes);
+                hold_back(&mut self.result.view, lent_changes);
                 return Ok(());
             }
         }
 
-        changes.any = true;
+        changes.is_changed = true;
         if self.dry_run {
             return Ok(());
         }
@@ -545,17 +550,17 @@ impl Import {
             if let Some(removed) = writing.retire(tx, &name)? {
                 changes
                     .fields
-                    .push(FieldChange::gone(tx, &name, removed.version));
-                self.done.gone.push(removed);
+                    .push(FieldChange::removal(tx, &name, removed.version));
+                self.result.removed.push(removed);
             }
         }
 
         for (name, value) in new_values {
             if !writing.is_new {
-                changes.fields.push(writing.change_of(tx, &name));
+                changes.fields.push(writing.undo_entry_for(tx, &name));
             }
             let written = writing.write(tx, &name, value, &self.source)?;
-            self.done.written.push(written);
+            self.result.written.push(written);
         }
         Ok(())
     }
@@ -564,7 +569,7 @@ impl Import {
     fn find_lent_changes(
         &mut self,
         tx: &Tx<'_>,
-        writing: &Writing<'_>,
+        writing: &RecordEditor<'_>,
         new_values: &[(FieldName, Value)],
         obsolete: &[FieldName],
     ) -> StepResult<Vec<HeldBackView>> {
@@ -574,17 +579,20 @@ impl Import {
         let mut lent_changes = Vec::new();
         for (name, new_value) in writes.chain(removals) {
             let path = writing.record.field(name.clone());
-            let field = if writing.place(name).is_ok() {
+            let field = if writing.search(name).is_ok() {
                 FieldIs::Existing
             } else {
                 FieldIs::New
             };
-            for peer in self.holders.named(tx, &path, field, HELD_BACK_MAX)? {
+            for peer in self
+                .holders
+                .affected_petnames(tx, &path, field, HELD_BACK_MAX)?
+            {
                 lent_changes.push(HeldBackView {
                     path: path.clone(),
                     peer,
-                    now: writing.value(tx, name)?,
-                    then: new_value.cloned(),
+                    current: writing.value(tx, name)?,
+                    proposed: new_value.cloned(),
                 });
             }
         }
@@ -592,8 +600,8 @@ impl Import {
     }
 
     /// Counts an imported record, and lists it if it is new or changed.
-    pub fn count(&mut self, result: Taken) {
-        let view = &mut self.done.view;
+    pub fn count_item(&mut self, result: ItemResult) {
+        let view = &mut self.result.view;
         view.counts.records += 1;
         match result.outcome {
             ImportOutcome::New => view.counts.new += 1,
@@ -605,8 +613,8 @@ impl Import {
         }
 
         let is_new = result.outcome == ImportOutcome::New;
-        if view.brought.len() < BROUGHT_MAX {
-            view.brought.push(BroughtView {
+        if view.listed_records.len() < IMPORT_LISTED_MAX {
+            view.listed_records.push(ImportedRecordView {
                 record: result.record,
                 name: result.name,
                 is_new,
@@ -620,18 +628,24 @@ impl Import {
     /// # Errors
     /// `StoreFault` if the store fails or is damaged.
     pub fn finish(self, tx: &mut Tx<'_>) -> StoreResult<Imported> {
-        add(tx, self.added)?;
+        add_to_counts(tx, self.added)?;
         if let Some(import) = self.import
             && !self.dry_run
         {
-            ImportRow::add(tx, import, self.source, &self.done.view.counts, &self.wrote)?;
-            if self.done.view.written_whole > 0 {
+            ImportRow::record_step(
+                tx,
+                import,
+                self.source,
+                &self.result.view.counts,
+                &self.undo_log,
+            )?;
+            if self.result.view.written_whole > 0 {
                 // Whoever watches later, or wants no event for each field, learns that there is
                 // more to read.
-                tx.happened(WatchEvent::new("missed", tx.wall()));
+                tx.notify_watchers(WatchEvent::new("missed", tx.wall()));
             }
         }
-        Ok(self.done)
+        Ok(self.result)
     }
 }
 
@@ -639,11 +653,11 @@ impl Import {
 #[derive(Default)]
 struct FieldChanges {
     /// Whether anything changes. `fields` does not show that for a new record or in a dry run.
-    any: bool,
+    is_changed: bool,
     fields: Vec<FieldChange>,
 }
 
-fn own_card() -> RecordPath {
+fn own_card_path() -> RecordPath {
     RecordPath {
         kind: Kind::parse("contact").expect("a name"),
         id: RecordId::parse("me").expect("an id"),
@@ -651,9 +665,13 @@ fn own_card() -> RecordPath {
 }
 
 /// Resolves whom an item says that it is about, if it names anybody.
-fn read_subject(tx: &Tx<'_>, item: &ImportItem) -> StepResult<Option<Whose>> {
+fn read_subject(tx: &Tx<'_>, item: &ImportItem) -> StepResult<Option<RecordSubject>> {
     match &item.about {
-        Some(name) => Ok(Some(about::read(tx, name, about::Origin::File)?)),
+        Some(name) => Ok(Some(subject::resolve_subject(
+            tx,
+            name,
+            subject::NameOrigin::File,
+        )?)),
         None => Ok(None),
     }
 }
@@ -664,15 +682,15 @@ fn check_value(
     name: FieldName,
     value: Value,
 ) -> Result<(FieldName, Value), Refusal> {
-    match value.checked() {
+    match value.validated() {
         Ok(value) => Ok((name, value)),
         Err(error) => Err(Refusal::bad_value(&record.field(name).to_string(), &error)),
     }
 }
 
-fn holds_all(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
+fn has_all_values(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     for (name, value) in &item.fields {
-        if record::present_in(tx, row, name)?.is_none_or(|present| present.value != *value) {
+        if record::current_value_in(tx, row, name)?.is_none_or(|present| present.value != *value) {
             return Ok(false);
         }
     }
@@ -690,7 +708,7 @@ fn hold_back(view: &mut ImportedView, held: Vec<HeldBackView>) {
 }
 
 /// The first half of a record's tag, which is enough to tell the records of one import apart.
-fn short(record: [u8; 16]) -> u64 {
+fn short_tag(record: [u8; 16]) -> u64 {
     let (half, _) = record
         .split_first_chunk::<8>()
         .expect("sixteen bytes hold eight");
@@ -698,14 +716,14 @@ fn short(record: [u8; 16]) -> u64 {
 }
 
 /// The item's display name, made from the key fields of its kind.
-fn name_of(item: &ImportItem) -> Option<String> {
+fn display_name(item: &ImportItem) -> Option<String> {
     let text_of = |field: &FieldName| {
         let (_, value) = item.fields.iter().find(|(name, _)| name == field)?;
         Some(value.to_string())
     };
 
     // The first key of which the item has all fields is used.
-    let keys = &Schema::of(&item.record.kind)?.key;
+    let keys = &Schema::for_kind(&item.record.kind)?.key;
     let parts: Vec<String> = keys
         .iter()
         .find_map(|key| key.iter().map(text_of).collect())?;
@@ -713,13 +731,13 @@ fn name_of(item: &ImportItem) -> Option<String> {
 }
 
 /// The stored record that an item is about to change.
-struct Standing<'a, 't> {
+struct StoredRecord<'a, 't> {
     tx: &'a Tx<'t>,
-    writing: &'a Writing<'a>,
+    writing: &'a RecordEditor<'a>,
 }
 
-impl ExistingRecord for Standing<'_, '_> {
-    fn names(&self) -> Vec<&FieldName> {
+impl ExistingRecord for StoredRecord<'_, '_> {
+    fn field_names(&self) -> Vec<&FieldName> {
         self.writing
             .row
             .fields
@@ -728,13 +746,13 @@ impl ExistingRecord for Standing<'_, '_> {
             .collect()
     }
 
-    fn knows(&self, name: &FieldName, value: &Value) -> StoreResult<bool> {
-        Ok(self.writing.was_brought(self.tx, name, value)?
-            || self.writing.holds(self.tx, name, value)?)
+    fn has_or_had(&self, name: &FieldName, value: &Value) -> StoreResult<bool> {
+        Ok(self.writing.was_imported(self.tx, name, value)?
+            || self.writing.has_value(self.tx, name, value)?)
     }
 
     fn is_typed(&self, name: &FieldName) -> StoreResult<bool> {
-        let Ok(index) = self.writing.place(name) else {
+        let Ok(index) = self.writing.search(name) else {
             return Ok(false);
         };
         let was_imported = self.writing.imported_digest(self.tx, name).is_some();
@@ -742,37 +760,41 @@ impl ExistingRecord for Standing<'_, '_> {
     }
 }
 
-impl Writing<'_> {
+impl RecordEditor<'_> {
     /// The digest of the value that the last import brought to this field.
     fn imported_digest(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
-        self.brought.as_ref()?.of(tx, name)
+        self.import_digests.as_ref()?.get(tx, name)
     }
 
     /// Whether the last import that knew this field brought this value.
-    fn was_brought(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
+    fn was_imported(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
         if let Some(digest) = self.imported_digest(tx, name) {
             return Ok(digest == tx.value_tag(value));
         }
-        match self.place(name) {
+        match self.search(name) {
             Ok(index) if self.row.fields[index].source != SOURCE_TYPED => {
-                self.is_at(tx, index, value)
+                self.has_value_at(tx, index, value)
             }
             _ => Ok(false),
         }
     }
 
     /// Remembers that the file brought a value that the person had typed.
-    fn note_brought(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
-        if let Some(digests) = &mut self.brought {
-            digests.note(tx, name, value);
+    fn note_imported(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
+        if let Some(digests) = &mut self.import_digests {
+            digests.insert(tx, name, value);
         }
     }
 
     /// The fields that earlier files of this type wrote and these groups lack, by group. Typed
     /// fields are left out.
-    fn left_by(&self, groups: &[Slot], source: &str) -> BTreeMap<Place, Vec<FieldName>> {
-        let mut missing: BTreeMap<Place, Vec<FieldName>> = BTreeMap::new();
-        if !places::has_lists(&self.record.kind) {
+    fn missing_fields(
+        &self,
+        groups: &[FieldGroup],
+        source: &str,
+    ) -> BTreeMap<GroupId, Vec<FieldName>> {
+        let mut missing: BTreeMap<GroupId, Vec<FieldName>> = BTreeMap::new();
+        if !field_groups::has_lists(&self.record.kind) {
             return missing;
         }
 
@@ -785,7 +807,7 @@ impl Writing<'_> {
             let is_from_same_type = field.source != SOURCE_TYPED
                 && file_extension(&field.source) == file_extension(source);
             if is_from_same_type && !in_item.contains(&field.name) {
-                let group = Place::of(&self.record.kind, &field.name);
+                let group = GroupId::of_field(&self.record.kind, &field.name);
                 missing.entry(group).or_default().push(field.name.clone());
             }
         }
@@ -793,13 +815,13 @@ impl Writing<'_> {
     }
 
     /// The data needed to undo a change of this field.
-    fn change_of(&self, tx: &Tx<'_>, name: &FieldName) -> FieldChange {
-        let index = self.place(name).ok();
+    fn undo_entry_for(&self, tx: &Tx<'_>, name: &FieldName) -> FieldChange {
+        let index = self.search(name).ok();
         FieldChange {
             field: tx.field_tag(name),
-            before: index.map(|index| self.row.fields[index].version),
-            brought: self.imported_digest(tx, name),
-            gone: false,
+            previous_version: index.map(|index| self.row.fields[index].version),
+            previous_digest: self.imported_digest(tx, name),
+            is_removed: false,
         }
     }
 }

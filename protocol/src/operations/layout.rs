@@ -14,7 +14,7 @@ use crate::step::{
 const RETIRED: [Table; 3] = [Table::Records, Table::Identities, Table::LogIds];
 
 /// Fails with [`StoreFault::Older`] unless all rows are in the current layout.
-pub(crate) fn check(tx: &Tx<'_>) -> StoreResult<()> {
+pub(crate) fn require_current(tx: &Tx<'_>) -> StoreResult<()> {
     for table in RETIRED {
         if tx.had_rows(table)? {
             return Err(StoreFault::Older);

@@ -13,13 +13,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     exchanges::{
-        rights::{Request, rows::Slot},
+        rights::{Request, rows::AuxiliaryRows},
         threads,
     },
     model::id::{GrantId, RelationshipId},
     peer::{
         backlog::Backlog,
-        case::{Case, Shelf},
+        case::{Case, CaseTable},
         incarnation,
         log::{self, pruned},
         relationship::Relationship,
@@ -27,7 +27,7 @@ use crate::{
     sharing::{
         ask::Ask,
         gift::pruning::{self as gifts, GivenRecord},
-        grant::{Grant, forget_end},
+        grant::{Grant, cancel_expiry},
     },
     step::{
         job::Job,
@@ -77,12 +77,12 @@ enum Part {
 /// A fault of the store.
 pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
     let (home, _) = tx.snapshot();
-    let peers = Relationship::all(tx)?;
-    let gifts_by_giver = gifts::by_giver(tx, &answers(tx)?)?;
+    let peers = Relationship::load_all(tx)?;
+    let gifts_by_giver = gifts::records_by_giver(tx, &answering_peers(tx)?)?;
     let gifts_of =
         |peer: &Relationship| gifts_by_giver.get(&peer.id).map_or(&[][..], Vec::as_slice);
 
-    let mut writes = trial(tx, home, |tx| {
+    let mut writes = dry_run(tx, home, |tx| {
         for record in gifts_by_giver.values().flatten() {
             gifts::drop_unaccepted(tx, record)?;
         }
@@ -97,7 +97,7 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
         let view = Overlay::new(home, &writes);
         for peer in &peers {
             for part in [Part::History, Part::Messages, Part::Cases, Part::Gifts] {
-                let deletions = trial(tx, &view, |tx| part.leave_out(tx, peer, gifts_of(peer)))?;
+                let deletions = dry_run(tx, &view, |tx| part.leave_out(tx, peer, gifts_of(peer)))?;
                 parts.push((growth_bytes(&view, &deletions)?, peer, part));
             }
         }
@@ -114,7 +114,7 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
         // Two givers' records can share a pack, so the part is worked out again on top of the
         // earlier ones.
         let view = Overlay::new(home, &writes);
-        let deletions = trial(tx, &view, |tx| part.leave_out(tx, peer, gifts_of(peer)))?;
+        let deletions = dry_run(tx, &view, |tx| part.leave_out(tx, peer, gifts_of(peer)))?;
         size_bytes = size_bytes.saturating_add_signed(growth_bytes(&view, &deletions)?);
         writes.append(deletions);
         shortened.insert(peer.petname.clone());
@@ -146,10 +146,10 @@ impl Part {
                 Ok(drop_held_grants(tx, peer.id)?)
             }
             Self::Gifts => {
-                for request in Request::with(tx, peer.id)? {
-                    clear(tx, &Slot::Arrived.all(request.key()))?;
+                for request in Request::load_all_with(tx, peer.id)? {
+                    delete_prefix(tx, &AuxiliaryRows::Arrived.prefix(request.key()))?;
                 }
-                gifts::drop_all(tx, peer.id, given)
+                gifts::drop_all_from(tx, peer.id, given)
             }
         }
     }
@@ -158,14 +158,14 @@ impl Part {
 /// Deletes all but the newest entries of a relationship's logs, with its backlog and its reports of
 /// uses.
 fn drop_history(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    let own = log::own(tx, peer)?;
-    let theirs = log::theirs(tx, peer)?;
+    let own = log::load_own(tx, peer)?;
+    let theirs = log::load_peer(tx, peer)?;
     let mut logs = vec![
-        (own.log, own.next, LOG_TAIL_BYTES),
-        (theirs.log, theirs.next, LOG_TAIL_BYTES),
+        (own.log, own.next_sequence, LOG_TAIL_BYTES),
+        (theirs.log, theirs.next_sequence, LOG_TAIL_BYTES),
     ];
-    for former in incarnation::former(tx, peer)? {
-        logs.push((former.log, former.next, 0));
+    for former in incarnation::former_logs(tx, peer)? {
+        logs.push((former.log, former.next_sequence, 0));
     }
 
     for (log, next, tail_bytes) in logs {
@@ -173,21 +173,21 @@ fn drop_history(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
         pruned::prune(tx, log, next, tail_bytes)?;
 
         // One proof of a fork is enough.
-        let proofs = tx.keys(&Key::table(Table::ForkProofs).and(log.as_bytes()))?;
+        let proofs = tx.scan_keys(&Key::table(Table::ForkProofs).join(log.as_bytes()))?;
         for proof in proofs.iter().skip(1) {
             tx.delete(proof);
         }
     }
 
-    Backlog::of(tx, peer.id)?.remove(tx, |_| true)?;
-    clear(tx, &Key::use_reports_of(peer.id))
+    Backlog::load_or_default(tx, peer.id)?.remove(tx, |_| true)?;
+    delete_prefix(tx, &Key::use_reports_of(peer.id))
 }
 
 /// Deletes a peer's asks that got no grant.
 fn drop_asks(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    for ask in Ask::with(tx, peer)? {
+    for ask in Ask::load_all_with(tx, peer)? {
         if !ask.is_ours() && ask.grant.is_none() {
-            delete_case(tx, &ask, ask.shown.into());
+            delete_case(tx, &ask, ask.shown_id.into());
         }
     }
     Ok(())
@@ -195,20 +195,20 @@ fn drop_asks(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
 
 /// Deletes the grants that we hold of a peer, with their keys, cells, uses and purges.
 fn drop_held_grants(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    for grant in Grant::with(tx, peer)? {
+    for grant in Grant::load_all_with(tx, peer)? {
         if grant.is_ours() {
             continue;
         }
 
-        delete_case(tx, &grant, grant.shown.into());
-        forget_end(tx, &grant);
+        delete_case(tx, &grant, grant.shown_id.into());
+        cancel_expiry(tx, &grant);
         for table in [Table::FieldKeys, Table::Cells] {
-            clear(tx, &Key::table(table).and(grant.scoped().as_bytes()))?;
+            delete_prefix(tx, &Key::table(table).join(grant.scoped().as_bytes()))?;
         }
     }
 
     for table in [Table::Readable, Table::Uses] {
-        clear(tx, &Key::table(table).and(peer.as_bytes()))?;
+        delete_prefix(tx, &Key::table(table).join(peer.as_bytes()))?;
     }
 
     for (key, job) in tx.scan_all(&Key::table(Table::Jobs))? {
@@ -223,17 +223,17 @@ fn drop_held_grants(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
 fn delete_case<C: Case>(tx: &mut Tx<'_>, case: &C, shown_id: [u8; 16]) {
     let (peer, id) = case.key();
     let id: [u8; 16] = id.into();
-    for shelf in [Shelf::Open, Shelf::Ended] {
-        tx.delete(&C::prefix(shelf).and(peer.as_bytes()).and(&id));
+    for shelf in [CaseTable::Open, CaseTable::Ended] {
+        tx.delete(&C::key_prefix(shelf).join(peer.as_bytes()).join(&id));
     }
-    tx.delete(&C::prefix(Shelf::Ids).and(&shown_id));
+    tx.delete(&C::key_prefix(CaseTable::Ids).join(&shown_id));
 }
 
 /// The peer that answers each of our rights requests, by the id under which the answer's values are
 /// noted.
-fn answers(tx: &Tx<'_>) -> StoreResult<BTreeMap<[u8; 16], RelationshipId>> {
+fn answering_peers(tx: &Tx<'_>) -> StoreResult<BTreeMap<[u8; 16], RelationshipId>> {
     let mut answers = BTreeMap::new();
-    for (peer, request) in Request::all(tx)?.iter().map(Case::key) {
+    for (peer, request) in Request::load_all(tx)?.iter().map(Case::key) {
         let scoped = peer.scope(GrantId::from_bytes(request.into()));
         answers.insert(*scoped.as_bytes(), peer);
     }
@@ -241,7 +241,7 @@ fn answers(tx: &Tx<'_>) -> StoreResult<BTreeMap<[u8; 16], RelationshipId>> {
 }
 
 /// The writes that `work` would make on top of `view`.
-fn trial(
+fn dry_run(
     tx: &mut Tx<'_>,
     view: &dyn View,
     work: impl FnOnce(&mut Tx<'_>) -> StepResult<()>,
@@ -254,15 +254,15 @@ fn trial(
 }
 
 /// Deletes the rows under a prefix, which may be too many to hold in memory.
-fn clear(tx: &mut Tx<'_>, prefix: &Key) -> StoreResult<()> {
+fn delete_prefix(tx: &mut Tx<'_>, prefix: &Key) -> StoreResult<()> {
     let (view, _) = tx.snapshot();
-    visit(view, prefix.as_bytes(), |key, _| {
+    for_each_row(view, prefix.as_bytes(), |key, _| {
         tx.delete(&Key::from_stored(key))
     })
 }
 
 /// Calls `visit` with the key and the value of each row under a prefix, reading a page at a time.
-fn visit(
+fn for_each_row(
     view: &dyn View,
     prefix: &[u8],
     mut visit: impl FnMut(Vec<u8>, Vec<u8>),
@@ -283,7 +283,7 @@ fn visit(
 /// The size of a backup of all rows.
 fn total_bytes(view: &dyn View) -> StoreResult<usize> {
     let mut total = 0;
-    visit(view, &[], |key, value| total += row_bytes(&key, &value))?;
+    for_each_row(view, &[], |key, value| total += row_bytes(&key, &value))?;
     Ok(total)
 }
 
@@ -305,7 +305,7 @@ fn growth_bytes(view: &dyn View, writes: &Batch) -> StoreResult<isize> {
 /// All rows of `view` as they would be after these writes.
 fn rows_after(view: &dyn View, writes: &Batch) -> StoreResult<Batch> {
     let mut rows = Batch::new();
-    visit(view, &[], |key, value| {
+    for_each_row(view, &[], |key, value| {
         if writes.written(&key).is_none() {
             rows.put(key, value);
         }

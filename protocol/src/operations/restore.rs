@@ -13,15 +13,15 @@
 //! grant that the other side no longer lists ends. Nothing else is taken on trust. The restored
 //! side's grants are suspended until the person resumes them.
 
-pub(crate) mod beginning;
 pub(crate) mod claim;
+pub(crate) mod first_entry;
 pub(crate) mod former_keys;
 pub(crate) mod giving;
 mod statement;
 
 use allod_crypto::{ChainValue, RelationshipSecret, SigningIdentity};
-use statement::stated;
-pub(crate) use statement::{has_begun, resume, resumed};
+use statement::load_peer_statement;
+pub(crate) use statement::{apply_statement, have_both_logs_begun, resume_grants};
 
 use crate::{
     dispatch::cases,
@@ -34,10 +34,12 @@ use crate::{
         backlog::Backlog,
         case::Case,
         doubts::Doubts,
-        incarnation::{FormerLog, Incarnation, forget_routes, is_resumed, logs, waits},
+        incarnation::{
+            FormerLog, Incarnation, all_logs, awaits_peer, delete_old_routes, is_peer_log_resumed,
+        },
         log,
         relationship::{
-            Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, terms_since_pairing,
+            Freeze, KeySet, PeerRef, Relationship, ReservedKeys, Side, periods_since_pairing,
         },
         restore_key,
     },
@@ -51,13 +53,13 @@ use crate::{
     },
     wire::{
         body::Closed,
-        session::{Offer, RESTORE_GENERATION},
+        session::{LogOffer, RESTORE_GENERATION},
     },
 };
 
 /// Whether an accepted offer changed the peer's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Taken {
+pub(crate) enum OfferedLog {
     /// The peer began a new log, or we learned of it only after our own restore.
     New,
     /// We already have this log.
@@ -67,15 +69,15 @@ pub(crate) enum Taken {
 impl Incarnation {
     /// Whether the peer has begun new logs more often than real restores could explain, allowing
     /// for `spare` more.
-    fn is_too_often(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
-        u128::from(self.renewals)
-            >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
+    fn has_too_many_restores(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
+        u128::from(self.peer_restore_count)
+            >= periods_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
     }
 
     /// Ends our log, withdraws its payloads, and begins a new one.
-    fn renew_own(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
-        let own = log::own(tx, relationship)?;
-        for key in tx.keys(&Key::flights_of(own.log))? {
+    fn replace_own_log(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
+        let own = log::load_own(tx, relationship)?;
+        for key in tx.scan_keys(&Key::flights_of(own.log))? {
             let sequence = key.sequence();
             tx.delete(&Key::entry(
                 relationship.id.scope(own.log),
@@ -85,46 +87,46 @@ impl Incarnation {
             tx.delete(&key);
         }
 
-        for mut grant in Grant::with(tx, relationship.id)? {
+        for mut grant in Grant::load_all_with(tx, relationship.id)? {
             if !grant.unacknowledged.is_empty() {
                 grant.unacknowledged.clear();
                 grant.save(tx);
             }
         }
 
-        crate::exchanges::rights::parcel::recall(tx, relationship.id)?;
-        crate::exchanges::threads::recall(tx, relationship)?;
+        crate::exchanges::rights::parcel::drop_parts_in_flight(tx, relationship.id)?;
+        crate::exchanges::threads::withdraw_waiting(tx, relationship)?;
         // The two statements settle what is open, and what is still wanted is sent again.
-        Backlog::of(tx, relationship.id)?.remove(tx, |_| true)?;
+        Backlog::load_or_default(tx, relationship.id)?.remove(tx, |_| true)?;
         self.former.push(FormerLog {
             log: own.log,
-            sent: true,
-            next: own.next,
-            last: own.last,
+            is_ours: true,
+            next_sequence: own.next_sequence,
+            last_hash: own.last_hash,
         });
-        self.offer = Some(log::begin_own(tx, relationship));
+        self.offered_chain = Some(log::begin_own_log(tx, relationship));
         Ok(())
     }
 
     /// Ends the peer's log, and begins the offered one.
-    fn renew_theirs(
+    fn replace_peer_log(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
-        offer: &Offer,
+        offer: &LogOffer,
     ) -> StoreResult<()> {
-        let their = log::theirs(tx, relationship)?;
+        let their = log::load_peer(tx, relationship)?;
         self.former.push(FormerLog {
             log: their.log,
-            sent: false,
-            next: their.next,
-            last: their.last,
+            is_ours: false,
+            next_sequence: their.next_sequence,
+            last_hash: their.last_hash,
         });
-        log::begin_theirs(tx, relationship, offer.log, &offer.chain)
+        log::begin_peer_log(tx, relationship, offer.log, &offer.chain)
     }
 }
 
-fn may_begin_anew(relationship: &Relationship) -> bool {
+fn allows_new_log(relationship: &Relationship) -> bool {
     matches!(
         relationship.state,
         PeerState::Paired | PeerState::Restored | PeerState::Closed
@@ -136,18 +138,18 @@ fn may_begin_anew(relationship: &Relationship) -> bool {
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn keys_to_ask(
+pub fn keys_for_hello(
     tx: &Tx<'_>,
     relationship: &Relationship,
     try_restore_keys: bool,
 ) -> StoreResult<KeySet> {
-    if let Some(incarnation) = Incarnation::of(tx, relationship)?
-        && may_begin_anew(relationship)
-        && (incarnation.waits || try_restore_keys)
+    if let Some(incarnation) = Incarnation::load(tx, relationship)?
+        && allows_new_log(relationship)
+        && (incarnation.awaits_peer || try_restore_keys)
     {
-        return Ok(incarnation.keys(relationship));
+        return Ok(incarnation.restore_keys(relationship));
     }
-    Ok(relationship.speaking().duplicate())
+    Ok(relationship.hello_keys().duplicate())
 }
 
 /// The keys for answering a hello of this generation, or `None` if it is not to be answered. A
@@ -155,19 +157,19 @@ pub fn keys_to_ask(
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn keys_to_answer(
+pub fn keys_for_answer(
     tx: &Tx<'_>,
     relationship: &Relationship,
     generation: u32,
 ) -> StoreResult<Option<KeySet>> {
-    let incarnation = Incarnation::of(tx, relationship)?;
+    let incarnation = Incarnation::load(tx, relationship)?;
     if generation == RESTORE_GENERATION {
-        if !may_begin_anew(relationship) {
+        if !allows_new_log(relationship) {
             return Ok(None);
         }
-        return Ok(incarnation.map(|row| row.keys(relationship)));
+        return Ok(incarnation.map(|row| row.restore_keys(relationship)));
     }
-    if incarnation.is_some_and(|row| row.waits) {
+    if incarnation.is_some_and(|row| row.awaits_peer) {
         return Ok(None);
     }
     Ok(relationship.key_set(generation).map(KeySet::duplicate))
@@ -186,7 +188,7 @@ pub struct Cursor {
 ///
 /// # Errors
 /// `StoreFault` if the store fails, is damaged, or has a layout that this program does not read.
-pub fn begin(
+pub fn prepare_page(
     view: &dyn View,
     vault: &allod_crypto::Vault,
     kind: NodeKind,
@@ -203,10 +205,11 @@ pub fn begin(
         None => (None, prepare_home(&mut tx, kind)?),
     };
 
-    let page = Relationship::page(&tx, after, PAGE_SIZE)?;
+    let page = Relationship::load_page(&tx, after, PAGE_SIZE)?;
     let next = page.get(PAGE_SIZE - 1).map(|last| last.id);
     for relationship in page {
-        begin_one(&mut tx, relationship, kind, signer.as_ref()).map_err(StepError::into_fault)?;
+        prepare_relationship(&mut tx, relationship, kind, signer.as_ref())
+            .map_err(StepError::into_fault)?;
     }
 
     let (writes, _) = tx.finish();
@@ -216,21 +219,21 @@ pub fn begin(
 /// Does what a restore needs once for the whole home. For a company, it returns the key that signs
 /// this restore.
 fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningIdentity>> {
-    crate::operations::layout::check(tx)?;
+    crate::operations::layout::require_current(tx)?;
     // An invitation that was used after the backup must not be open again.
     tx.delete_all(&Key::table(Table::Invitations))?;
-    crate::operations::listing::restored(tx)?;
-    crate::exchanges::wishes::restored(tx)?;
-    if kind != NodeKind::Vendor {
+    crate::operations::feed_updates::restart_after_restore(tx)?;
+    crate::exchanges::wishes::cancel_choices_after_restore(tx)?;
+    if kind != NodeKind::Company {
         return Ok(None);
     }
 
-    crate::operations::review::begin(tx)?;
-    Ok(Some(restore_key::draw(tx)?))
+    crate::operations::review::suspend_until_reviewed(tx)?;
+    Ok(Some(restore_key::generate(tx)?))
 }
 
 /// Suspends a restored relationship, and begins its new log with our statement of what is open.
-fn begin_one(
+fn prepare_relationship(
     tx: &mut Tx<'_>,
     mut relationship: Relationship,
     kind: NodeKind,
@@ -246,7 +249,7 @@ fn begin_one(
     // one.
     relationship.renew_live_seed(tx.rng);
     relationship.save(tx);
-    Recalls::change_slot_of(tx, relationship.id)?;
+    Recalls::change_stored_slot(tx, relationship.id)?;
     tx.delete(&Key::postings(relationship.id));
 
     match relationship.state {
@@ -254,7 +257,7 @@ fn begin_one(
         PeerState::Closed => {}
         _ => relationship.state = PeerState::Restored,
     }
-    let Some(mut incarnation) = Incarnation::of(tx, &relationship)? else {
+    let Some(mut incarnation) = Incarnation::load(tx, &relationship)? else {
         relationship.freeze(tx, Freeze::WeAreOlder);
         return Ok(());
     };
@@ -265,32 +268,39 @@ fn begin_one(
     incarnation.was_doubted =
         relationship.doubts.paused_until.is_some() || (was_restored && incarnation.was_doubted);
     relationship.doubts = Doubts::default();
-    former_keys::FormerKeys::of(tx, relationship.id)?.expire(tx, relationship.id, Timestamp::NEVER);
+    former_keys::FormerKeys::load_or_default(tx, relationship.id)?.expire(
+        tx,
+        relationship.id,
+        Timestamp::NEVER,
+    );
 
-    let statement = cases::statement(tx, relationship.id)?;
-    incarnation.renew_own(tx, &relationship)?;
-    incarnation.waits = true;
+    let statement = cases::build_statement(tx, relationship.id)?;
+    incarnation.replace_own_log(tx, &relationship)?;
+    incarnation.awaits_peer = true;
     incarnation.save(tx, relationship.id);
-    forget_what_was_told(&mut relationship);
+    reset_announcements(&mut relationship);
     relationship.save(tx);
 
-    beginning::write_restored(tx, &relationship, &statement, signer)?;
+    first_entry::write_restored(tx, &relationship, &statement, signer)?;
     if relationship.state == PeerState::Closed {
         log::append(tx, &relationship, &Closed {}, None)?;
     }
 
-    if kind == NodeKind::Vendor && relationship.can_be_dialled() {
-        tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
+    if kind == NodeKind::Company && relationship.can_be_dialled() {
+        tx.put(
+            &Key::peer_to_dial(relationship.id),
+            &PeerRef(relationship.id),
+        );
     }
     Ok(())
 }
 
 /// Cancels any running key change, makes the next one due, and has our profile resent.
-fn forget_what_was_told(relationship: &mut Relationship) {
+fn reset_announcements(relationship: &mut Relationship) {
     relationship.rekey = None;
     relationship.met_older_copy = false;
     relationship.rekeyed_at = Timestamp::from_millis(0);
-    if let Some(profile) = &mut relationship.told_profile {
+    if let Some(profile) = &mut relationship.announced_profile {
         profile.addresses.clear();
         profile.name.clear();
     }
@@ -300,49 +310,49 @@ fn forget_what_was_told(relationship: &mut Relationship) {
 ///
 /// # Errors
 /// [`StepError::Misbehaved`] if the offered log was used before.
-pub(crate) fn offered(
+pub(crate) fn switch_to_offered_log(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
-    offer: &Offer,
-) -> StepResult<Taken> {
-    let is_known_log = log::theirs(tx, relationship)?.log == offer.log;
-    if is_known_log && !waits(tx, relationship)? {
-        return Ok(Taken::Known);
+    offer: &LogOffer,
+) -> StepResult<OfferedLog> {
+    let is_known_log = log::load_peer(tx, relationship)?.log == offer.log;
+    if is_known_log && !awaits_peer(tx, relationship)? {
+        return Ok(OfferedLog::Known);
     }
 
-    let mut incarnation = Incarnation::of(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?;
+    let mut incarnation = Incarnation::load(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?;
     // The peer was restored too, and began this log before our backup. Its statement from then
     // still applies.
     let earlier_statement = if is_known_log {
-        Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?)
+        Some(load_peer_statement(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?)
     } else {
         None
     };
     if is_known_log {
-        log::recover_their_chain(tx, relationship, offer)?;
+        log::recover_peer_chain(tx, relationship, offer)?;
     } else {
-        let is_used = logs(tx, relationship)?
+        let is_used = all_logs(tx, relationship)?
             .iter()
             .any(|(log, _)| *log == offer.log);
         if is_used {
             return Err(Misbehaviour::NotAllowed.into());
         }
-        incarnation.renew_theirs(tx, relationship, offer)?;
+        incarnation.replace_peer_log(tx, relationship, offer)?;
     }
 
     if relationship.live_seed.is_none() {
-        relationship.leave_legacy_keys(tx);
+        relationship.replace_legacy_keys(tx);
     }
-    if !incarnation.waits {
-        incarnation.renewals += 1;
-        incarnation.renew_own(tx, relationship)?;
+    if !incarnation.awaits_peer {
+        incarnation.peer_restore_count += 1;
+        incarnation.replace_own_log(tx, relationship)?;
     }
 
-    incarnation.waits = false;
+    incarnation.awaits_peer = false;
     relationship.doubts.objection = None;
-    let own_log = log::own(tx, relationship)?.log;
+    let own_log = log::load_own(tx, relationship)?.log;
     let own_chain = incarnation
-        .offer
+        .offered_chain
         .as_ref()
         .ok_or_else(|| StoreFault::damaged("a log's beginning is missing"))?;
     let ours = LogStart {
@@ -353,27 +363,28 @@ pub(crate) fn offered(
         log: offer.log,
         chain: &offer.chain,
     };
-    take_keys(tx, relationship, &incarnation, ours, theirs)?;
+    derive_session_keys(tx, relationship, &incarnation, ours, theirs)?;
 
     incarnation.save(tx, relationship.id);
-    forget_what_was_told(relationship);
+    reset_announcements(relationship);
     relationship.save(tx);
     if let Some(statement) = earlier_statement {
-        resumed(tx, relationship, &statement)?;
+        apply_statement(tx, relationship, &statement)?;
     }
-    Ok(Taken::New)
+    Ok(OfferedLog::New)
 }
 
 /// Whether an offer of the peer's current log may open a session. That log's id is in the peer's
 /// backups, so the id alone proves nothing. The offer must be the one that began the log.
-pub(crate) fn may_be_repeated(
+pub(crate) fn is_genuine_repeat(
     tx: &Tx<'_>,
     relationship: &Relationship,
-    offer: &Offer,
+    offer: &LogOffer,
 ) -> StoreResult<bool> {
-    let first = log::wire_entry(tx, relationship.id.scope(offer.log), 1)?;
-    let began_it = first.is_some_and(|first| log::open_first(relationship, offer, &first).is_ok());
-    Ok(began_it && is_resumed(tx, relationship)?)
+    let first = log::load_wire_entry(tx, relationship.id.scope(offer.log), 1)?;
+    let began_it =
+        first.is_some_and(|first| log::open_first_entry(relationship, offer, &first).is_ok());
+    Ok(began_it && is_peer_log_resumed(tx, relationship)?)
 }
 
 /// A new log's id and its first chain value.
@@ -383,7 +394,7 @@ struct LogStart<'a> {
 }
 
 /// Replaces all session keys with those derived from the two new chains.
-fn take_keys(
+fn derive_session_keys(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     incarnation: &Incarnation,
@@ -398,27 +409,27 @@ fn take_keys(
     let inviter_chain = ChainValue::from_bytes(*inviter.chain);
     let scanner_chain = ChainValue::from_bytes(*scanner.chain);
     let psk = relationship.restore_psk().key();
-    let keys =
-        RelationshipSecret::resumed(&psk, &inviter_chain, &scanner_chain, &context).schedule();
+    let keys = RelationshipSecret::resumed(&psk, &inviter_chain, &scanner_chain, &context)
+        .into_key_schedule();
 
-    forget_routes(tx, relationship, u32::MAX)?;
+    delete_old_routes(tx, relationship, u32::MAX)?;
     tx.put(&Key::route(incarnation.my_route), &PeerRef(relationship.id));
 
     relationship.key_sets = vec![KeySet {
         generation: 0,
         my_route: incarnation.my_route,
         their_route: incarnation.their_route,
-        psk: StoredKey::keep(&keys.session_psk),
+        psk: StoredKey::from_key(&keys.session_psk),
     }];
-    relationship.speaks = 0;
-    relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
-    relationship.reserved_keys = Some(ReservedKeys::of(&keys));
-    relationship.former_forward = None;
+    relationship.hello_generation = 0;
+    relationship.rekey_key = StoredKey::from_key(&keys.rekey_key);
+    relationship.reserved_keys = Some(ReservedKeys::from_schedule(&keys));
+    relationship.former_forward_key = None;
 
     // What was noted of kept messages is about the logs that ended.
     tx.delete(&Key::postings(relationship.id));
-    relationship.hint_key = StoredKey::keep(&keys.hint_key);
-    relationship.forget_former_hint_key(tx);
+    relationship.hint_key = StoredKey::from_key(&keys.hint_key);
+    relationship.delete_former_hint_key(tx);
     if relationship.state != PeerState::Closed {
         relationship.save_hint_key(tx);
     }
@@ -427,12 +438,12 @@ fn take_keys(
 
 /// Forgets our log's first chain value once the peer has it: it acknowledged the first entry, or
 /// used the keys derived from it.
-pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
+pub(crate) fn forget_own_offer(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     if let Some(mut row) = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?
-        && row.offer.is_some()
-        && !row.waits
+        && row.offered_chain.is_some()
+        && !row.awaits_peer
     {
-        row.offer = None;
+        row.offered_chain = None;
         row.save(tx, relationship.id);
     }
     Ok(())
@@ -446,12 +457,12 @@ mod tests {
         engine::fixtures::Ours,
         exchanges::rekey,
         model::{limits::STATED_MAX, purpose::Purpose},
-        sharing::{grant::Terms, lending::give},
+        sharing::{grant::GrantTerms, lending::create_grant},
         step::command::Mode,
     };
 
-    fn offer() -> Offer {
-        Offer {
+    fn offer() -> LogOffer {
+        LogOffer {
             log: LogId::from_bytes([7; 16]),
             chain: [8; 32],
         }
@@ -465,11 +476,11 @@ mod tests {
             let (relationship, mine) = ours.sees(|tx| {
                 let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
                 assert_eq!(
-                    offered(tx, &mut relationship, &offer()).unwrap(),
-                    Taken::New
+                    switch_to_offered_log(tx, &mut relationship, &offer()).unwrap(),
+                    OfferedLog::New
                 );
-                let own = log::own(tx, &relationship).unwrap().log;
-                let mine = Incarnation::of(tx, &relationship)
+                let own = log::load_own(tx, &relationship).unwrap().log;
+                let mine = Incarnation::load(tx, &relationship)
                     .unwrap()
                     .and_then(|row| row.offer(own));
                 (relationship, mine.expect("ours begins anew too"))
@@ -484,21 +495,25 @@ mod tests {
             let [inviter, scanner] =
                 [&inviter, &scanner].map(|offer| ChainValue::from_bytes(offer.chain));
             let psk = relationship.restore_psk().key();
-            let keys = RelationshipSecret::resumed(&psk, &inviter, &scanner, &names).schedule();
+            let keys =
+                RelationshipSecret::resumed(&psk, &inviter, &scanner, &names).into_key_schedule();
             let [set] = relationship.key_sets.as_slice() else {
                 panic!("one set of keys")
             };
-            assert!(set.psk == StoredKey::keep(&keys.session_psk), "{side:?}");
             assert!(
-                relationship.rekey_key == StoredKey::keep(&keys.rekey_key),
+                set.psk == StoredKey::from_key(&keys.session_psk),
                 "{side:?}"
             );
             assert!(
-                relationship.reserved_keys == Some(ReservedKeys::of(&keys)),
+                relationship.rekey_key == StoredKey::from_key(&keys.rekey_key),
                 "{side:?}"
             );
             assert!(
-                relationship.hint_key == StoredKey::keep(&keys.hint_key),
+                relationship.reserved_keys == Some(ReservedKeys::from_schedule(&keys)),
+                "{side:?}"
+            );
+            assert!(
+                relationship.hint_key == StoredKey::from_key(&keys.hint_key),
                 "{side:?}"
             );
         }
@@ -512,7 +527,7 @@ mod tests {
             let begins = ours.sees(|tx| {
                 let mut relationship = Relationship::load(tx, peers[0].ours).unwrap();
                 if is_restored {
-                    offered(tx, &mut relationship, &offer()).unwrap();
+                    switch_to_offered_log(tx, &mut relationship, &offer()).unwrap();
                 }
                 rekey::start_if_due(tx, &mut relationship).unwrap();
                 relationship.rekey.is_some()
@@ -530,12 +545,12 @@ mod tests {
             rekey::start_if_due(tx, &mut relationship).unwrap();
             assert!(relationship.rekey.is_some());
 
-            offered(tx, &mut relationship, &offer()).unwrap();
+            switch_to_offered_log(tx, &mut relationship, &offer()).unwrap();
             rekey::start_if_due(tx, &mut relationship).unwrap();
-            kinds::kept_body(
+            kinds::load_body(
                 tx,
                 &relationship,
-                log::own(tx, &relationship).unwrap().log,
+                log::load_own(tx, &relationship).unwrap().log,
                 1,
             )
             .unwrap()
@@ -549,7 +564,7 @@ mod tests {
         let stated = ours.sees(|tx| {
             let relationship = Relationship::load(tx, peers[0].ours).unwrap();
             for _ in 0..=STATED_MAX {
-                let terms = Terms {
+                let terms = GrantTerms {
                     selectors: vec!["contact/*/city".parse().unwrap()],
                     purpose: Purpose::parse("delivery").unwrap(),
                     mode: Mode::Reference,
@@ -558,9 +573,9 @@ mod tests {
                     ask: None,
                     agreement: None,
                 };
-                give(tx, &relationship, terms).unwrap();
+                create_grant(tx, &relationship, terms).unwrap();
             }
-            cases::statement(tx, relationship.id).unwrap()
+            cases::build_statement(tx, relationship.id).unwrap()
         });
         assert_eq!(
             stated.open.iter().filter(|open| open.mine).count(),

@@ -6,7 +6,7 @@ use crate::{
     peer::{
         domain,
         pairing::code::CodeRow,
-        unreviewed::{Giving, Unreviewed},
+        unreviewed::{SharingReview, Unreviewed},
     },
     sharing::{
         api_keys::{self, ApiKey},
@@ -30,7 +30,7 @@ pub const ALL: &str = "all";
 
 /// What waits for the review.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Waiting {
+pub struct PendingReview {
     /// The names of the known systems, while the company has not confirmed that these are all.
     pub systems: Option<Vec<String>>,
     /// The API keys that are turned off.
@@ -49,7 +49,7 @@ pub struct Waiting {
     pub site: Option<String>,
 }
 
-impl Waiting {
+impl PendingReview {
     /// The keys, logins and codes whose id has this prefix, each with its id as text and as bytes.
     /// The prefix must go on after the dash.
     fn find_by_prefix(&self, prefix: &str) -> Vec<(String, [u8; 16])> {
@@ -78,15 +78,21 @@ impl Waiting {
 
 /// Turns off all keys, logins and codes of a company's restored home, and holds its mirror, its
 /// gifts and its confirmations of purges.
-pub(crate) fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
-    let keys = api_keys::all(tx)?.into_iter().map(|key| key.id.into());
-    let codes = CodeRow::in_use(tx)?.into_iter().map(|code| code.id.into());
-    let logins = Login::all(tx)?.into_iter().map(|login| login.id.into());
+pub(crate) fn suspend_until_reviewed(tx: &mut Tx<'_>) -> StoreResult<()> {
+    let keys = api_keys::load_all(tx)?.into_iter().map(|key| key.id.into());
+    let codes = CodeRow::load_active(tx)?
+        .into_iter()
+        .map(|code| code.id.into());
+    let logins = Login::load_all(tx)?
+        .into_iter()
+        .map(|login| login.id.into());
     let unreviewed = Unreviewed {
         systems: true,
         ids: keys.chain(codes).chain(logins).collect(),
-        mirror: System::all(tx)?.iter().any(|system| system.name == MIRROR),
-        giving: Giving::Unreviewed,
+        mirror: System::load_all(tx)?
+            .iter()
+            .any(|system| system.name == MIRROR),
+        sharing: SharingReview::Unreviewed,
         at: Some(tx.wall()),
     };
 
@@ -99,27 +105,29 @@ pub(crate) fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn waiting(tx: &Tx<'_>) -> StoreResult<Waiting> {
-    let unreviewed = Unreviewed::of(tx)?;
-    let system_names = System::all(tx)?.into_iter().map(|system| system.name);
-    let mut keys = api_keys::all(tx)?;
-    keys.retain(|key| unreviewed.has(key.id) && key.until.is_none_or(|until| tx.wall() < until));
-    let codes = CodeRow::in_use(tx)?
+pub fn load_pending(tx: &Tx<'_>) -> StoreResult<PendingReview> {
+    let unreviewed = Unreviewed::load_or_default(tx)?;
+    let system_names = System::load_all(tx)?.into_iter().map(|system| system.name);
+    let mut keys = api_keys::load_all(tx)?;
+    keys.retain(|key| {
+        unreviewed.contains(key.id) && key.until.is_none_or(|until| tx.wall() < until)
+    });
+    let codes = CodeRow::load_active(tx)?
         .into_iter()
-        .filter(|code| unreviewed.has(code.id))
-        .map(|code| (code.id, code.made));
-    let logins = Login::all(tx)?
+        .filter(|code| unreviewed.contains(code.id))
+        .map(|code| (code.id, code.created_at));
+    let logins = Login::load_all(tx)?
         .into_iter()
-        .filter(|login| unreviewed.has(login.id))
+        .filter(|login| unreviewed.contains(login.id))
         .collect();
 
-    Ok(Waiting {
+    Ok(PendingReview {
         systems: unreviewed.systems.then(|| system_names.collect()),
         keys,
         logins,
         codes: codes.collect(),
         mirror: unreviewed.mirror,
-        gifts: unreviewed.giving == Giving::Unreviewed,
+        gifts: unreviewed.sharing == SharingReview::Unreviewed,
         restored: unreviewed.at,
         site: domain::own_name(tx)?,
     })
@@ -130,10 +138,10 @@ pub fn waiting(tx: &Tx<'_>) -> StoreResult<Waiting> {
 pub struct List;
 
 impl Task for List {
-    type Output = Waiting;
+    type Output = PendingReview;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Waiting> {
-        Ok(waiting(tx)?)
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<PendingReview> {
+        Ok(load_pending(tx)?)
     }
 }
 
@@ -144,13 +152,13 @@ impl Task for List {
 pub struct Approve(pub String);
 
 impl Task for Approve {
-    type Output = Waiting;
+    type Output = PendingReview;
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Waiting> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<PendingReview> {
         let Self(name) = self;
-        let mut unreviewed = Unreviewed::of(tx)?;
-        let matches = waiting(tx)?.find_by_prefix(&name);
+        let mut unreviewed = Unreviewed::load_or_default(tx)?;
+        let matches = load_pending(tx)?.find_by_prefix(&name);
 
         match matches.as_slice() {
             [] if name == ALL => {
@@ -161,7 +169,7 @@ impl Task for Approve {
             }
             [] if name == SYSTEMS && unreviewed.systems => approve_systems(tx, &mut unreviewed)?,
             [] if name == MIRROR && unreviewed.mirror => unreviewed.mirror = false,
-            [] if name == GIFTS && unreviewed.giving == Giving::Unreviewed => {
+            [] if name == GIFTS && unreviewed.sharing == SharingReview::Unreviewed => {
                 approve_gifts(tx, &mut unreviewed);
             }
             [] => {
@@ -176,7 +184,7 @@ impl Task for Approve {
         }
 
         unreviewed.save(tx);
-        Ok(waiting(tx)?)
+        Ok(load_pending(tx)?)
     }
 }
 
@@ -185,7 +193,7 @@ impl Task for Approve {
 fn approve_systems(tx: &mut Tx<'_>, unreviewed: &mut Unreviewed) -> StoreResult<()> {
     if unreviewed.systems {
         unreviewed.systems = false;
-        systems::plan_release(tx)?;
+        systems::schedule_release(tx)?;
     }
     Ok(())
 }
@@ -193,8 +201,8 @@ fn approve_systems(tx: &mut Tx<'_>, unreviewed: &mut Unreviewed) -> StoreResult<
 /// Starts the job that resumes the customers who have reconnected already. The others follow when
 /// they do.
 fn approve_gifts(tx: &mut Tx<'_>, unreviewed: &mut Unreviewed) {
-    if unreviewed.giving == Giving::Unreviewed {
-        unreviewed.giving = Giving::Approved;
-        Job::GiveAgain { after: None }.start(tx);
+    if unreviewed.sharing == SharingReview::Unreviewed {
+        unreviewed.sharing = SharingReview::Approved;
+        Job::ResumeGifts { after: None }.start(tx);
     }
 }

@@ -17,10 +17,10 @@ use crate::{
 };
 
 /// The prefix of the names of the rows about a backup at a market. Writing only these is no change.
-const BOOKKEEPING: &str = "market-backup";
+const BOOKKEEPING_PREFIX: &str = "market-backup";
 /// The tables that a command writes only when the person has done something, beside those of her
 /// records.
-const EDITED: [Table; 5] = [
+const EDITED_TABLES: [Table; 5] = [
     Table::Messages,
     Table::Files,
     Table::Acceptance,
@@ -64,18 +64,18 @@ impl Revision {
     ///
     /// # Errors
     /// `StoreFault` if the store fails or is damaged.
-    pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+    pub fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Self::key())?.unwrap_or_default())
     }
 
     /// Counts the command that this step has run, if it wrote anything.
-    pub(crate) fn count(tx: &mut Tx<'_>, is_removal: bool) -> StoreResult<()> {
-        let bookkeeping = Key::meta(BOOKKEEPING);
+    pub(crate) fn count_command(tx: &mut Tx<'_>, is_removal: bool) -> StoreResult<()> {
+        let bookkeeping = Key::meta(BOOKKEEPING_PREFIX);
         let bookkeeping_rows = tx
             .written_keys()
             .filter(|(key, _)| key.as_bytes().starts_with(bookkeeping.as_bytes()))
             .count();
-        let (rows_written, _) = tx.written();
+        let (rows_written, _) = tx.write_totals();
         if rows_written == bookkeeping_rows {
             return Ok(());
         }
@@ -85,11 +85,11 @@ impl Revision {
 
         let wrote_to = |table: Table| {
             tx.written_keys()
-                .any(|(key, _)| Table::of(key.as_bytes()) == Some(table))
+                .any(|(key, _)| Table::from_key(key.as_bytes()) == Some(table))
         };
         if is_removal || wrote_to(Table::EndedGrants) {
             revision.removals += 1;
-        } else if !tx.changed.is_empty() || EDITED.into_iter().any(wrote_to) {
+        } else if !tx.changed_records.is_empty() || EDITED_TABLES.into_iter().any(wrote_to) {
             revision.edits += 1;
         } else {
             revision.others += 1;
@@ -102,10 +102,10 @@ impl Revision {
 /// Whether a command removes or revokes something.
 pub(crate) fn is_removal(command: &AnyCommand) -> bool {
     match command {
-        AnyCommand::By(_, inner)
-        | AnyCommand::Riding(_, inner)
+        AnyCommand::WithActor(_, inner)
+        | AnyCommand::WithRider(_, inner)
         | AnyCommand::WithAnswers(_, inner)
-        | AnyCommand::Noting(_, inner) => is_removal(inner),
+        | AnyCommand::RecordingChanges(_, inner) => is_removal(inner),
         AnyCommand::Remove { .. }
         | AnyCommand::RemoveGift { .. }
         | AnyCommand::UndoImport { .. }
@@ -120,6 +120,6 @@ pub(crate) fn is_removal(command: &AnyCommand) -> bool {
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn received(tx: &Tx<'_>) -> StoreResult<u64> {
-    Ok(crate::sharing::gift::count(tx)? + crate::exchanges::threads::count(tx)?)
+pub fn received_count(tx: &Tx<'_>) -> StoreResult<u64> {
+    Ok(crate::sharing::gift::load_counter(tx)? + crate::exchanges::threads::total_count(tx)?)
 }

@@ -10,18 +10,18 @@ use crate::{
         codec::Coded, id::RelationshipId, limits::EXPORT_PAGE_MAX_BYTES, path::RecordPath,
         time::Timestamp, value::Value,
     },
-    peer::about,
+    peer::subject,
     record::{self, RecordRow},
     sharing::gift::acceptance,
     step::{
-        command::{Page, Whose},
+        command::{Page, RecordSubject},
         store::StoreResult,
         tx::{StepResult, Tx},
     },
 };
 
 /// A record as it is now. One that does not exist has no fields.
-pub struct Scanned<'a> {
+pub struct ScannedRecord<'a> {
     /// The record's kind, such as `contact`.
     pub kind: &'a str,
     /// The record's id within its kind.
@@ -36,7 +36,7 @@ pub struct Scanned<'a> {
     pub giver: Option<RelationshipId>,
 }
 
-/// One field of a [`Scanned`] record.
+/// One field of a [`ScannedRecord`] record.
 pub struct ScannedField<'a> {
     /// The field's name.
     pub name: &'a str,
@@ -47,7 +47,7 @@ pub struct ScannedField<'a> {
     /// Where that value came from, such as the name of an imported file.
     pub source: &'a str,
     /// Whether it was given and the person has not accepted it.
-    pub waits: bool,
+    pub awaits_acceptance: bool,
 }
 
 /// Visits up to `limit` records after this one, in the store's order, and fewer if they hold long
@@ -55,21 +55,21 @@ pub struct ScannedField<'a> {
 ///
 /// # Errors
 /// A fault of the store.
-pub fn page(
+pub fn visit_page(
     tx: &Tx<'_>,
     after: Option<&RecordPath>,
     limit: usize,
-    visit: &mut dyn FnMut(&Scanned<'_>),
+    visit: &mut dyn FnMut(&ScannedRecord<'_>),
 ) -> StepResult<Option<RecordPath>> {
     let page = Page {
         limit,
         after: after.map(ToString::to_string),
     };
-    let rows = record::rows(tx, None, &page)?;
+    let rows = record::scan_page(tx, None, &page)?;
 
     let mut long_bytes = 0;
     for (row, count) in rows.iter().zip(1..) {
-        long_bytes += lend(tx, row, visit)?;
+        long_bytes += visit_row(tx, row, visit)?;
         let is_page_full = count == limit || long_bytes > EXPORT_PAGE_MAX_BYTES;
         if is_page_full && count < rows.len() {
             return Ok(Some(row.path()));
@@ -83,10 +83,10 @@ pub fn page(
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn these(
+pub fn visit_records(
     tx: &Tx<'_>,
     records: &[RecordPath],
-    visit: &mut dyn FnMut(&Scanned<'_>),
+    visit: &mut dyn FnMut(&ScannedRecord<'_>),
 ) -> StoreResult<usize> {
     let mut long_bytes = 0;
     for (count, path) in records.iter().enumerate() {
@@ -94,9 +94,9 @@ pub fn these(
             return Ok(count);
         }
 
-        match record::row_of(tx, path)? {
-            Some(row) => long_bytes += lend(tx, &row, visit)?,
-            None => visit(&Scanned {
+        match record::find_row(tx, path)? {
+            Some(row) => long_bytes += visit_row(tx, &row, visit)?,
+            None => visit(&ScannedRecord {
                 kind: path.kind.as_str(),
                 id: path.id.as_str(),
                 fields: Vec::new(),
@@ -111,21 +111,25 @@ pub fn these(
 
 /// Visits one record, and returns the size of the long values that had to be read from rows of
 /// their own.
-fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> StoreResult<usize> {
+fn visit_row(
+    tx: &Tx<'_>,
+    row: &RecordRow,
+    visit: &mut dyn FnMut(&ScannedRecord<'_>),
+) -> StoreResult<usize> {
     let path = row.path();
     let mut fields = Vec::with_capacity(row.fields.len());
     let mut giver = None;
     let mut long_bytes = 0;
     for field in &row.fields {
-        let value = match field.here() {
+        let value = match field.inline_value() {
             Some(value) => Cow::Borrowed(value),
             None => {
-                let value = record::load(tx, &path.field(field.name.clone()), field)?;
-                long_bytes += value.encoded_bytes();
+                let value = record::load_value(tx, &path.field(field.name.clone()), field)?;
+                long_bytes += value.encoded_len();
                 Cow::Owned(value)
             }
         };
-        let (field_giver, waits) = acceptance::of_field(tx, &path, &field.name, &field.source)?;
+        let (field_giver, waits) = acceptance::field_status(tx, &path, &field.name, &field.source)?;
         giver = giver.or(field_giver);
 
         fields.push(ScannedField {
@@ -133,18 +137,18 @@ fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> St
             value,
             at: field.at,
             source: &field.source,
-            waits,
+            awaits_acceptance: waits,
         });
     }
 
-    let subject = about::whose(tx, &path)?;
-    let customer = if let Whose::Peer(customer) = subject {
+    let subject = subject::load_subject(tx, &path)?;
+    let customer = if let RecordSubject::Peer(customer) = subject {
         Some(customer)
     } else {
         None
     };
-    let is_linked = customer.is_some() || subject == Whose::Everybody;
-    visit(&Scanned {
+    let is_linked = customer.is_some() || subject == RecordSubject::Everybody;
+    visit(&ScannedRecord {
         kind: row.kind.as_str(),
         id: row.id.as_str(),
         fields,

@@ -3,7 +3,7 @@
 //! The company has numbered versions of each item. A shard stores the version that it last agreed
 //! on, and a mark for each item that it changed since. Both are written in the step that changes
 //! the item, so no crash confuses who changed what. The node carries the items: it publishes what
-//! [`Unpublished`] lists, and passes those of other shards to [`Adopt`].
+//! [`ListUnpublished`] lists, and passes those of other shards to [`Adopt`].
 
 mod records;
 #[cfg(test)]
@@ -18,13 +18,13 @@ use crate::{
     exchanges::offers,
     model::{codec::Coded, limits::STEP_MAX_BYTES},
     peer::{
-        about, domain, markets,
-        pairing::{code, entrances},
-        restore_key,
+        domain, markets,
+        pairing::{code, invitation_boxes},
+        restore_key, subject,
     },
     sharing::{api_keys, mirror, recipients, staff, systems},
     step::{
-        shared::{self, Membership, Sort},
+        shared::{self, ShardMembership, SharedKind},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -33,7 +33,7 @@ use crate::{
 };
 
 /// The kinds of shared items.
-const SORTS: &[Sort] = &[
+const SORTS: &[SharedKind] = &[
     systems::SHARED,
     recipients::SHARED,
     api_keys::SHARED,
@@ -42,7 +42,7 @@ const SORTS: &[Sort] = &[
     restore_key::SHARED,
     mirror::SHARED,
     markets::SHARED,
-    entrances::SHARED,
+    invitation_boxes::SHARED,
     code::SHARED,
     offers::SHARED,
     records::SHARED,
@@ -73,25 +73,25 @@ impl fmt::Debug for Item {
 
 /// The version that this shard last agreed on. A mark has the same form.
 #[derive(Serialize, Deserialize)]
-struct Agreed {
+struct VersionRow {
     name: String,
     version: i64,
 }
 
-impl Coded for Agreed {}
+impl Coded for VersionRow {}
 
 /// An item of a kind that this program knows.
-struct Known<'n> {
-    sort: &'static Sort,
+struct ItemRef<'n> {
+    sort: &'static SharedKind,
     name: &'n str,
     id: &'n str,
 }
 
-impl<'n> Known<'n> {
-    fn of(name: &'n str) -> Option<Self> {
+impl<'n> ItemRef<'n> {
+    fn parse(name: &'n str) -> Option<Self> {
         let (word, id) = name.split_once('/')?;
         Some(Self {
-            sort: SORTS.iter().find(|sort| sort.word == word)?,
+            sort: SORTS.iter().find(|sort| sort.prefix == word)?,
             name,
             id,
         })
@@ -102,27 +102,27 @@ impl<'n> Known<'n> {
     }
 
     /// The version that this shard last agreed on, or 0.
-    fn agreed(&self, tx: &Tx<'_>) -> StoreResult<i64> {
-        let row: Option<Agreed> = tx.get(&Key::agreed(tx.shared_tag(self.name)))?;
+    fn load_agreed_version(&self, tx: &Tx<'_>) -> StoreResult<i64> {
+        let row: Option<VersionRow> = tx.get(&Key::agreed(tx.shared_tag(self.name)))?;
         Ok(row.map_or(0, |row| row.version))
     }
 
     /// This shard's value of the item, which is empty if it has none.
-    fn value(&self, tx: &Tx<'_>) -> StoreResult<Zeroizing<Vec<u8>>> {
+    fn load_value(&self, tx: &Tx<'_>) -> StoreResult<Zeroizing<Vec<u8>>> {
         let value = (self.sort.read)(tx, self.id)?;
         Ok(Zeroizing::new(value.unwrap_or_default()))
     }
 
-    fn agree(&self, tx: &mut Tx<'_>, version: i64) {
-        let row = Agreed {
+    fn save_agreed_version(&self, tx: &mut Tx<'_>, version: i64) {
+        let row = VersionRow {
             name: self.name.to_owned(),
             version,
         };
         tx.put(&Key::agreed(tx.shared_tag(self.name)), &row);
     }
 
-    fn mark(&self, tx: &mut Tx<'_>) {
-        let row = Agreed {
+    fn mark_unpublished(&self, tx: &mut Tx<'_>) {
+        let row = VersionRow {
             name: self.name.to_owned(),
             version: 0,
         };
@@ -131,17 +131,19 @@ impl<'n> Known<'n> {
 }
 
 /// Ends a step: marks the shared items that it changed, apart from those that it adopted.
-pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
-    let is_unchanged = tx.shared.is_empty() && tx.changed.is_empty();
-    if is_unchanged || !about::is_companys(tx)? || shared::shard(tx)?.is_none() {
+pub(crate) fn mark_changed_items(tx: &mut Tx<'_>) -> StoreResult<()> {
+    let is_unchanged = tx.changed_shared_items.is_empty() && tx.changed_records.is_empty();
+    if is_unchanged || !subject::is_company(tx)? || shared::load_shard(tx)?.is_none() {
         return Ok(());
     }
 
     records::note_changes(tx)?;
-    let mut names: BTreeSet<_> = std::mem::take(&mut tx.shared).into_iter().collect();
-    names.retain(|name| !tx.adopted.contains(name));
-    for item in names.iter().filter_map(|name| Known::of(name)) {
-        item.mark(tx);
+    let mut names: BTreeSet<_> = std::mem::take(&mut tx.changed_shared_items)
+        .into_iter()
+        .collect();
+    names.retain(|name| !tx.adopted_shared_items.contains(name));
+    for item in names.iter().filter_map(|name| ItemRef::parse(name)) {
+        item.mark_unpublished(tx);
     }
 
     if let Some(report) = tx.changed_names.take() {
@@ -160,7 +162,7 @@ impl Task for Join {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
-        let mut membership: Membership = tx.get(&Membership::key())?.unwrap_or_default();
+        let mut membership: ShardMembership = tx.get(&ShardMembership::key())?.unwrap_or_default();
         membership.shard = self.0;
 
         // The records come first, a page at a time. The last run lists all other items.
@@ -168,20 +170,20 @@ impl Task for Join {
         let mut names = Vec::new();
         if is_last_run {
             for sort in SORTS {
-                names.extend((sort.ids)(tx)?.iter().map(|id| sort.name(id)));
+                names.extend((sort.ids)(tx)?.iter().map(|id| sort.item_name(id)));
             }
         } else {
-            (names, membership.after) = records::page(tx, membership.after, LISTED_AT_ONCE)?;
+            (names, membership.after) = records::list_page(tx, membership.after, LISTED_AT_ONCE)?;
         }
 
-        for item in names.iter().filter_map(|name| Known::of(name)) {
-            if item.agreed(tx)? == 0 {
-                item.mark(tx);
+        for item in names.iter().filter_map(|name| ItemRef::parse(name)) {
+            if item.load_agreed_version(tx)? == 0 {
+                item.mark_unpublished(tx);
             }
         }
 
         membership.is_listed = membership.after.is_none();
-        tx.put(&Membership::key(), &membership);
+        tx.put(&ShardMembership::key(), &membership);
         Ok(is_last_run)
     }
 }
@@ -189,14 +191,15 @@ impl Task for Join {
 /// Lists a page of the agreed versions, after the item of this name. The page after the last is
 /// empty.
 #[derive(Debug)]
-pub struct Versions(pub Option<String>);
+pub struct ListVersions(pub Option<String>);
 
-impl Task for Versions {
+impl Task for ListVersions {
     type Output = Vec<(String, i64)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let after = self.0.map(|name| Key::agreed(tx.shared_tag(&name)));
-        let rows = tx.scan::<Agreed>(&Key::table(Table::Agreed), after.as_ref(), LISTED_AT_ONCE)?;
+        let rows =
+            tx.scan::<VersionRow>(&Key::table(Table::Agreed), after.as_ref(), LISTED_AT_ONCE)?;
         Ok(rows
             .into_iter()
             .map(|(_, row)| (row.name, row.version))
@@ -207,24 +210,27 @@ impl Task for Versions {
 /// Lists the first items that changed here, each with the version that it is to replace, and
 /// whether these are all.
 #[derive(Debug)]
-pub struct Unpublished;
+pub struct ListUnpublished;
 
-impl Task for Unpublished {
+impl Task for ListUnpublished {
     type Output = (Vec<Item>, bool);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let marks = tx.scan::<Agreed>(&Key::table(Table::Unpublished), None, LISTED_AT_ONCE)?;
+        let marks = tx.scan::<VersionRow>(&Key::table(Table::Unpublished), None, LISTED_AT_ONCE)?;
         let mut items = Vec::new();
         let mut size_bytes = 0;
-        for item in marks.iter().filter_map(|(_, mark)| Known::of(&mark.name)) {
+        for item in marks
+            .iter()
+            .filter_map(|(_, mark)| ItemRef::parse(&mark.name))
+        {
             if size_bytes > STEP_MAX_BYTES {
                 return Ok((items, false));
             }
-            let value = item.value(tx)?;
+            let value = item.load_value(tx)?;
             size_bytes += value.len();
             items.push(Item {
                 name: item.name.to_owned(),
-                version: item.agreed(tx)?,
+                version: item.load_agreed_version(tx)?,
                 value,
             });
         }
@@ -237,19 +243,19 @@ impl Task for Unpublished {
 /// Notes that the company has these versions from us. An item that changed again meanwhile keeps
 /// its mark.
 #[derive(Debug)]
-pub struct Published(pub Vec<Item>);
+pub struct MarkPublished(pub Vec<Item>);
 
-impl Task for Published {
+impl Task for MarkPublished {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for sent in &self.0 {
-            let Some(item) = Known::of(&sent.name) else {
+            let Some(item) = ItemRef::parse(&sent.name) else {
                 continue;
             };
-            item.agree(tx, sent.version);
-            if item.value(tx)? == sent.value {
+            item.save_agreed_version(tx, sent.version);
+            if item.load_value(tx)? == sent.value {
                 tx.delete(&item.mark_key(tx));
             }
         }
@@ -260,8 +266,8 @@ impl Task for Published {
 /// Sorts the company's items into the order in which they have to be adopted, and splits them into
 /// steps of at most 50 items.
 #[must_use]
-pub fn in_steps(mut items: Vec<Item>) -> Vec<Adopt> {
-    items.sort_by_cached_key(|item| Known::of(&item.name).map(|known| known.sort.rank));
+pub fn split_into_steps(mut items: Vec<Item>) -> Vec<Adopt> {
+    items.sort_by_cached_key(|item| ItemRef::parse(&item.name).map(|known| known.sort.rank));
     let mut steps = Vec::<Adopt>::new();
     let mut size_bytes = 0;
     for item in items {
@@ -302,8 +308,8 @@ impl Task for Adopt {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Adopted> {
         let mut outcome = Adopted::default();
         for remote in &self.0 {
-            match Known::of(&remote.name) {
-                Some(item) => compare(tx, &item, remote, &mut outcome)?,
+            match ItemRef::parse(&remote.name) {
+                Some(item) => reconcile(tx, &item, remote, &mut outcome)?,
                 None => outcome.skipped += 1,
             }
         }
@@ -313,23 +319,23 @@ impl Task for Adopt {
 
 /// Adopts the company's version of one item if it differs from the agreed one, or has ours
 /// republished if the company's went back.
-fn compare(
+fn reconcile(
     tx: &mut Tx<'_>,
-    item: &Known<'_>,
+    item: &ItemRef<'_>,
     remote: &Item,
     outcome: &mut Adopted,
 ) -> StoreResult<()> {
-    let agreed = item.agreed(tx)?;
+    let agreed = item.load_agreed_version(tx)?;
     if remote.version == agreed {
         return Ok(());
     }
 
-    let is_same = item.value(tx)? == remote.value;
+    let is_same = item.load_value(tx)? == remote.value;
     if remote.version < agreed && !is_same {
         // The company's row went back without this shard, and must not bring back a key that was
         // removed.
-        item.agree(tx, remote.version);
-        item.mark(tx);
+        item.save_agreed_version(tx, remote.version);
+        item.mark_unpublished(tx);
         return Ok(());
     }
 
@@ -340,7 +346,7 @@ fn compare(
         }
     }
 
-    tx.adopted.push(remote.name.clone());
+    tx.adopted_shared_items.push(remote.name.clone());
     let value = if remote.value.is_empty() {
         None
     } else {
@@ -349,10 +355,10 @@ fn compare(
     let result = if is_same {
         Ok(())
     } else {
-        tx.attempt(|tx| (item.sort.adopt)(tx, item.id, value))
+        tx.with_savepoint(|tx| (item.sort.adopt)(tx, item.id, value))
     };
     match result {
-        Ok(()) => item.agree(tx, remote.version),
+        Ok(()) => item.save_agreed_version(tx, remote.version),
         Err(StepError::Fault(fault)) => return Err(fault),
         Err(StepError::Refused(_) | StepError::Misbehaved(_)) => outcome.skipped += 1,
     }

@@ -2,11 +2,11 @@
 //!
 //! Nothing here writes to the store. [`Verify`] checks whole logs.
 
-mod check;
 mod latest;
 pub mod stepwise;
 mod tasks;
 mod unrecognised;
+mod verify;
 
 use std::{
     cmp::Reverse,
@@ -16,13 +16,13 @@ use std::{
 };
 
 pub use self::{
-    check::{Verify, verify_counts},
-    latest::{Latest, Recent},
+    latest::{ListLatestEntries, ListRecentEntries},
     tasks::*,
+    verify::{Verify, verify_counts},
 };
 use crate::{
     dispatch::kinds::{self, Body},
-    exchanges::{rights::needs_letters, rules::Ruled},
+    exchanges::{rights::needs_letters, rules::RuleAnswer},
     link::{dialler::Dialler, session::Sessions},
     model::{
         id::{Link, LogId, RelationshipId},
@@ -31,15 +31,15 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        about::{self, rule},
         arrival::Arrival,
         case::Case,
-        chosen::Chosen,
+        chosen_labels::ChosenLabels,
         concern, domain,
-        entry_handler::{Lines, LogLine, Names},
+        entry_handler::{LogContext, LogLine, LogMessages},
         incarnation, log,
         relationship::{Freeze, Relationship},
         restore_key,
+        subject::{self, load_home_kind},
     },
     record,
     sharing::{
@@ -47,14 +47,14 @@ use crate::{
         delivery, gift,
         grant::{Ended, Grant, hex},
         recalls,
-        status::Evidence,
+        status::DeliveryEvidence,
         suspended, sweeps, usage,
     },
     step::{
         command::{
             AskDirection, AskView, Delivery, Direction, DoubtView, EntryView, FieldView,
-            GrantState, GrantView, Listing, Missing, Page, PeerState, PeerView, Purge, Unconfirmed,
-            Untold, Via, Whose,
+            GrantState, GrantView, Listing, OnMissingField, Page, PeerState, PeerView, PurgeState,
+            RecordSubject, UnconfirmedPurge, UndeliveredRevocations, Via,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -66,12 +66,12 @@ use crate::{
 
 /// The message ids of all lines in views, each with the names of its arguments. The message
 /// catalogues must cover them.
-pub fn lines() -> impl Iterator<Item = &'static (&'static str, &'static [&'static str])> {
+pub fn message_ids() -> impl Iterator<Item = &'static (&'static str, &'static [&'static str])> {
     kinds::lines().chain([LINES]).flatten()
 }
 
 /// The lines that belong to no kind of entry.
-const LINES: Lines = &[
+const LINES: LogMessages = &[
     ("log-mailbox", &["name"]),
     (
         "log-granted-naming",
@@ -109,24 +109,26 @@ const LINES: Lines = &[
     ("peer-misbehaved", &[]),
 ];
 
-/// Loads a page of relationships, and prefetches the rows that [`peer`] reads of each.
-pub(crate) fn page_of_peers(
+/// Loads a page of relationships, and prefetches the rows that [`peer_view`] reads of each.
+pub(crate) fn load_peer_page(
     tx: &Tx<'_>,
     after: Option<RelationshipId>,
     limit: usize,
 ) -> StoreResult<Vec<Relationship>> {
-    use Table::{Arrivals, Chosen, Concerns, Grants, LostBoxes, OwnLogs, TheirLogs, Vocabularies};
-    let page = Relationship::page(tx, after, limit)?;
+    use Table::{
+        Arrivals, Capabilities, ChosenNames, Concerns, Grants, ListLostBoxes, OwnLogs, TheirLogs,
+    };
+    let page = Relationship::load_page(tx, after, limit)?;
     tx.prefetch(
         [
             OwnLogs,
             TheirLogs,
             Grants,
-            Chosen,
+            ChosenNames,
             Arrivals,
-            Vocabularies,
+            Capabilities,
             Concerns,
-            LostBoxes,
+            ListLostBoxes,
         ],
         page.iter().map(|peer| peer.id),
     )?;
@@ -138,15 +140,15 @@ pub(crate) fn page_of_peers(
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn peer(
+pub fn peer_view(
     tx: &Tx<'_>,
     relationship: &Relationship,
     sessions: &Sessions,
     dialler: &Dialler,
 ) -> StoreResult<PeerView> {
-    let own_log = log::own(tx, relationship)?;
-    let their_log = log::theirs(tx, relationship)?;
-    let (given, held): (Vec<_>, Vec<_>) = Grant::open_with(tx, relationship.id)?
+    let own_log = log::load_own(tx, relationship)?;
+    let their_log = log::load_peer(tx, relationship)?;
+    let (given, held): (Vec<_>, Vec<_>) = Grant::load_open_with(tx, relationship.id)?
         .into_iter()
         .partition(|grant| grant.direction == Direction::Given);
 
@@ -155,72 +157,72 @@ pub fn peer(
     let lease_until = held.filter_map(|grant| grant.lease_until(peer_head)).min();
     let is_confirmed = relationship.state != PeerState::Pending;
 
-    let labels = Chosen::of(tx, relationship.id)?;
-    let arrival = Arrival::of(tx, relationship.id)?;
+    let labels = ChosenLabels::load_or_default(tx, relationship.id)?;
+    let arrival = Arrival::load_or_default(tx, relationship.id)?;
     let uncompared_words = arrival
         .by_code
         .map(|by_code| by_code.words)
         .or(arrival.by_offer);
 
     let may_hold_unlisted =
-        relationship.state != PeerState::Closed && recalls::may_lack_loans(tx, relationship)?;
+        relationship.state != PeerState::Closed && recalls::may_lack_grants(tx, relationship)?;
     let all_taken_back = if may_hold_unlisted {
-        sweeps::received(tx, relationship.id, own_log.log)?
+        sweeps::confirmed_sweep_time(tx, relationship.id, own_log.log)?
     } else {
         None
     };
 
     Ok(PeerView {
-        is_device: !about::is_companys(tx)? && tx.has(&Key::device(relationship.id))?,
+        is_device: !subject::is_company(tx)? && tx.has(&Key::device(relationship.id))?,
         by_code: uncompared_words.is_some(),
         words: uncompared_words.unwrap_or_default(),
-        self_named: about::is_companys(tx)?
-            && labels.words().all(|word| word != relationship.petname),
+        self_named: subject::is_company(tx)?
+            && labels.labels().all(|word| word != relationship.petname),
         account: labels.account,
         customer: labels.customer,
         id: relationship.id,
         peer: relationship.petname.clone(),
         kind: is_confirmed.then_some(relationship.their_profile.kind),
-        calls_itself: relationship.their_profile.name.clone(),
-        domain: domain::standing(tx, relationship)?,
+        announced_name: relationship.their_profile.name.clone(),
+        domain: domain::status(tx, relationship)?,
         restore_check: restore_key::view(tx, relationship)?,
         since: relationship.since,
-        online: sessions.is_live(relationship.id),
+        online: sessions.is_connected(relationship.id),
         via: sessions
-            .of(relationship.id)
+            .newest(relationship.id)
             .map(|session| via(session.link)),
         markets: relationship
             .boxes
-            .shared()
+            .shared_boxes()
             .map(|(market, _)| market.url)
             .collect(),
-        other_markets: relationship.other_markets(),
+        other_markets: relationship.unaccepted_markets(),
         next_visit: dialler.next_visit(relationship.id),
         last_seen: their_log.last_seen,
         lease_until,
-        theirs_seq: their_log.next - 1,
-        mine_seq: own_log.next - 1,
-        queued: own_log.next - 1 - own_log.acknowledged,
+        their_sequence: their_log.next_sequence - 1,
+        our_sequence: own_log.next_sequence - 1,
+        queued: own_log.next_sequence - 1 - own_log.acknowledged,
         due: delivery::count_due(tx, &given, 1_000)?,
         state: relationship.state,
         suspended: relationship.state == PeerState::Restored
-            || suspended::any(tx, relationship.id)?,
+            || suspended::has_any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
         may_hold_unlisted,
-        all_taken_back,
-        lost_box_at: relationship.lost_box_at(tx)?,
+        all_revoked_at: all_taken_back,
+        lost_box_at: relationship.market_of_lost_box(tx)?,
         needs_letters: is_confirmed && needs_letters(tx, relationship)?,
-        doubts: doubts(relationship, tx.wall()),
+        doubts: doubt_views(relationship, tx.wall()),
         addresses: relationship.addresses(),
-        told_addresses: relationship
-            .told_profile
+        announced_addresses: relationship
+            .announced_profile
             .as_ref()
             .map(|told| told.addresses.clone())
             .unwrap_or_default(),
-        concerns: concern::about(tx, relationship)?,
-        last_problem: dialler.problem(relationship.id),
-        untold: untold(tx, relationship)?,
-        unrecognised: unrecognised::notice(tx, relationship, &given)?,
+        concerns: concern::list_for(tx, relationship)?,
+        last_problem: dialler.last_problem(relationship.id),
+        undelivered_revocations: undelivered_ends(tx, relationship)?,
+        unrecognised: unrecognised::build_notice(tx, relationship, &given)?,
     })
 }
 
@@ -237,25 +239,28 @@ fn via(link: Link) -> Via {
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Untold>> {
+pub fn undelivered_ends(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+) -> StoreResult<Option<UndeliveredRevocations>> {
     let now = tx.wall();
-    let has_undelivered = log::own(tx, relationship)?.is_ahead()
+    let has_undelivered = log::load_own(tx, relationship)?.has_unacknowledged()
         || tx.has_any(&Key::overdue_of(relationship.id))?
         || tx.has(&Key::recalls(relationship.id))?;
     // Otherwise the peer knows of every grant that has ended, and those need not be read.
     let (grants, evidence) = if has_undelivered {
         (
-            Grant::with(tx, relationship.id)?,
-            Some(Evidence::of(tx, relationship)?),
+            Grant::load_all_with(tx, relationship.id)?,
+            Some(DeliveryEvidence::load(tx, relationship)?),
         )
     } else {
-        (Grant::open_with(tx, relationship.id)?, None)
+        (Grant::load_open_with(tx, relationship.id)?, None)
     };
     let may_be_older_copy = evidence
         .as_ref()
-        .is_some_and(|evidence| evidence.may_lack_loans);
+        .is_some_and(|evidence| evidence.may_lack_grants);
 
-    let mut summary: Option<Untold> = None;
+    let mut summary: Option<UndeliveredRevocations> = None;
     for grant in grants
         .iter()
         .filter(|grant| grant.direction == Direction::Given)
@@ -268,7 +273,8 @@ pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Un
                 break;
             };
 
-            let summary = summary.get_or_insert_with(|| Untold::since(since.min(now)));
+            let summary =
+                summary.get_or_insert_with(|| UndeliveredRevocations::empty_since(since.min(now)));
             summary.add(end.at.min(now), until, end.delivery);
             if !summary.selectors.contains(&end.selector) {
                 summary.selectors.push(end.selector);
@@ -280,15 +286,16 @@ pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Un
         return Ok(summary);
     };
     if may_be_older_copy
-        && let Some((delivery, at)) = evidence.recalls.delivery_of_sweep(tx, relationship)?
+        && let Some((delivery, at)) = evidence.recalls.sweep_delivery(tx, relationship)?
     {
         let since = last_contact(tx, relationship)?;
-        let summary = summary.get_or_insert_with(|| Untold::since(since.min(now)));
+        let summary =
+            summary.get_or_insert_with(|| UndeliveredRevocations::empty_since(since.min(now)));
         summary.add(at.min(now), Timestamp::NEVER, delivery);
         summary.is_everything = true;
     }
 
-    Ok(summary.map(|summary| Untold {
+    Ok(summary.map(|summary| UndeliveredRevocations {
         is_market_failing: evidence.recalls.is_refused,
         is_paused: relationship.doubts.paused_until.is_some(),
         is_superseded: relationship.is_superseded(),
@@ -308,20 +315,20 @@ fn list_undelivered(
     tx: &Tx<'_>,
     holder: &Relationship,
     grant: &Grant,
-    evidence: Option<&Evidence>,
+    evidence: Option<&DeliveryEvidence>,
 ) -> StoreResult<Vec<UndeliveredEnd>> {
     let now = tx.wall();
     let mut ends = Vec::new();
     if let Some(evidence) = evidence
-        && evidence.is_untold(grant, now)
+        && evidence.is_end_undelivered(grant, now)
     {
         for lent in &grant.selectors {
-            let has_ended = grant.ended.is_some() || lent.taken_back.is_some();
+            let has_ended = grant.ended.is_some() || lent.revoked_at.is_some();
             if has_ended && !lent.purged {
                 ends.push(UndeliveredEnd {
                     selector: lent.selector.clone(),
-                    at: lent.taken_back.unwrap_or(now),
-                    delivery: evidence.of_end(grant),
+                    at: lent.revoked_at.unwrap_or(now),
+                    delivery: evidence.end_delivery(grant),
                 });
             }
         }
@@ -329,11 +336,11 @@ fn list_undelivered(
 
     // A superseded copy cannot know what the peer has received.
     if grant.is_active(now) && grant.delivered_through > 0 && !holder.is_superseded() {
-        for selector in delivery::unheard_removals(tx, holder, grant)? {
+        for selector in delivery::unacknowledged_removals(tx, holder, grant)? {
             ends.push(UndeliveredEnd {
                 selector,
                 at: Timestamp::default(),
-                delivery: Evidence::of(tx, holder)?.of_grant(tx, grant)?,
+                delivery: DeliveryEvidence::load(tx, holder)?.grant_delivery(tx, grant)?,
             });
         }
     }
@@ -342,14 +349,14 @@ fn list_undelivered(
 
 /// When the peer was last in contact, or else when the relationship began.
 fn last_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Timestamp> {
-    Ok(log::theirs(tx, relationship)?
+    Ok(log::load_peer(tx, relationship)?
         .last_contact()
         .unwrap_or(relationship.since))
 }
 
-impl Untold {
+impl UndeliveredRevocations {
     /// An empty summary, for a peer that was last in contact at this time.
-    fn since(since: Timestamp) -> Self {
+    fn empty_since(since: Timestamp) -> Self {
         Self {
             selectors: Vec::new(),
             ended: since,
@@ -374,19 +381,19 @@ impl Untold {
 /// Lists the peers that have not been notified of a revocation or a removal, by petname. Only those
 /// for whom something is pending are read.
 #[derive(Debug)]
-pub struct AllUntold;
+pub struct ListUndeliveredEnds;
 
-impl Task for AllUntold {
-    type Output = BTreeMap<String, Untold>;
+impl Task for ListUndeliveredEnds {
+    type Output = BTreeMap<String, UndeliveredRevocations>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let logs = tx.scan_all::<log::OwnLog>(&Key::table(Table::OwnLogs))?;
         let behind = logs
             .into_iter()
-            .filter(|(_, own_log)| own_log.is_ahead())
+            .filter(|(_, own_log)| own_log.has_unacknowledged())
             .map(|(key, _)| key);
-        let overdue = tx.keys(&Key::table(Table::Overdue))?;
-        let recalled = tx.keys(&Key::table(Table::Recalls))?;
+        let overdue = tx.scan_keys(&Key::table(Table::Overdue))?;
+        let recalled = tx.scan_keys(&Key::table(Table::Recalls))?;
 
         let mut peers = delivery::peers_with_due_removals(tx)?;
         for key in behind.chain(overdue).chain(recalled) {
@@ -396,7 +403,7 @@ impl Task for AllUntold {
         let mut by_petname = BTreeMap::new();
         for id in peers {
             if let Some(peer) = Relationship::find(tx, id)?
-                && let Some(summary) = untold(tx, &peer)?
+                && let Some(summary) = undelivered_ends(tx, &peer)?
             {
                 by_petname.insert(peer.petname, summary);
             }
@@ -406,10 +413,10 @@ impl Task for AllUntold {
 }
 
 /// The doubts to show about a peer. The reason for a freeze comes first.
-fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
+fn doubt_views(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
     let freeze_message = match relationship.state {
         // Only a claimant who waits for approval still matters after the end.
-        PeerState::Closed if relationship.doubts.waiting.is_none() => return Vec::new(),
+        PeerState::Closed if relationship.doubts.waiting_offer.is_none() => return Vec::new(),
         PeerState::Frozen if relationship.frozen == Some(Freeze::Replaced) => {
             Some("doubt-we-are-replaced")
         }
@@ -424,15 +431,15 @@ fn doubts(relationship: &Relationship, now: Timestamp) -> Vec<DoubtView> {
     if let Some(id) = freeze_message {
         views.push(DoubtView { id, at: None });
     }
-    views.extend(relationship.doubts.shown(now));
+    views.extend(relationship.doubts.views(now));
     views
 }
 
 /// Caches what views need of each relationship, so that it is read once per listing.
-struct Peers<'a, 'tx> {
+struct PeerCache<'a, 'tx> {
     tx: &'a Tx<'tx>,
-    known: BTreeMap<RelationshipId, Option<PeerFacts>>,
-    evidence: BTreeMap<RelationshipId, Evidence>,
+    facts: BTreeMap<RelationshipId, Option<PeerFacts>>,
+    evidence: BTreeMap<RelationshipId, DeliveryEvidence>,
 }
 
 #[derive(Clone)]
@@ -442,38 +449,38 @@ struct PeerFacts {
     /// Whether our grants to it are suspended.
     suspended: bool,
     /// The time of its newest head, and until when that holds.
-    their_heard: Option<(Timestamp, Timestamp)>,
+    newest_head: Option<(Timestamp, Timestamp)>,
     last_contact: Option<Timestamp>,
 }
 
 impl PeerFacts {
     fn load(tx: &Tx<'_>, relationship: Relationship) -> StoreResult<Self> {
-        let their_log = log::theirs(tx, &relationship)?;
+        let their_log = log::load_peer(tx, &relationship)?;
         let suspended = relationship.state == PeerState::Restored
             || relationship.doubts.paused_until.is_some()
-            || relationship.is_contested_there();
+            || relationship.is_contested_by_peer();
         Ok(Self {
             petname: relationship.petname,
             state: relationship.state,
             suspended,
-            their_heard: their_log.head.map(|head| (head.at, head.until)),
+            newest_head: their_log.head.map(|head| (head.at, head.until)),
             last_contact: their_log.last_contact(),
         })
     }
 }
 
-impl<'a, 'tx> Peers<'a, 'tx> {
+impl<'a, 'tx> PeerCache<'a, 'tx> {
     fn new(tx: &'a Tx<'tx>) -> Self {
         Self {
             tx,
-            known: BTreeMap::new(),
+            facts: BTreeMap::new(),
             evidence: BTreeMap::new(),
         }
     }
 
     /// `None` if the relationship was erased.
     fn facts(&mut self, id: RelationshipId) -> StoreResult<Option<PeerFacts>> {
-        if let Some(cached) = self.known.get(&id) {
+        if let Some(cached) = self.facts.get(&id) {
             return Ok(cached.clone());
         }
 
@@ -481,12 +488,12 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             Some(relationship) => Some(PeerFacts::load(self.tx, relationship)?),
             None => None,
         };
-        self.known.insert(id, facts.clone());
+        self.facts.insert(id, facts.clone());
         Ok(facts)
     }
 
     /// Builds the view of a grant. `None` if its relationship was erased.
-    fn grant(&mut self, grant: &Grant) -> StoreResult<Option<GrantView>> {
+    fn grant_view(&mut self, grant: &Grant) -> StoreResult<Option<GrantView>> {
         let Some(facts) = self.facts(grant.relationship)? else {
             return Ok(None);
         };
@@ -494,7 +501,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         // The lease of our own grant runs from the last head that the peer got, which dates from
         // the last contact.
         let lease_head = match grant.direction {
-            Direction::Held => facts.their_heard,
+            Direction::Held => facts.newest_head,
             Direction::Given => Some((
                 facts.last_contact.unwrap_or(grant.not_before),
                 Timestamp::NEVER,
@@ -507,7 +514,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
 
         let is_peer_suspended = facts.suspended && view.state == GrantState::Active;
         if grant.direction == Direction::Given
-            && (is_peer_suspended || suspended::is(self.tx, grant)?)
+            && (is_peer_suspended || suspended::is_suspended(self.tx, grant)?)
         {
             view.state = GrantState::Suspended;
             view.lease_until = None;
@@ -522,23 +529,23 @@ impl<'a, 'tx> Peers<'a, 'tx> {
             Entry::Occupied(cached) => cached.into_mut(),
             Entry::Vacant(vacant) => {
                 let holder = Relationship::load(self.tx, grant.relationship)?;
-                vacant.insert(Evidence::of(self.tx, &holder)?)
+                vacant.insert(DeliveryEvidence::load(self.tx, &holder)?)
             }
         };
-        let delivery = evidence.of_grant(self.tx, grant)?;
+        let delivery = evidence.grant_delivery(self.tx, grant)?;
         view.delivery = Some(delivery);
 
-        if view.purge == Purge::Awaited {
+        if view.purge == PurgeState::Awaited {
             let is_expired =
                 matches!(grant.ended, Some(Ended::Expired { .. })) && !view.ended_early;
-            if evidence.is_untold(grant, self.tx.wall()) {
-                view.unconfirmed = Some(Unconfirmed::Untold);
-            } else if !grant.is_lost()
+            if evidence.is_end_undelivered(grant, self.tx.wall()) {
+                view.unconfirmed = Some(UnconfirmedPurge::Untold);
+            } else if !grant.is_purge_lost()
                 && delivery == Delivery::Delivered
                 && !is_expired
                 && !grant.given_back
             {
-                view.unconfirmed = Some(Unconfirmed::Heard);
+                view.unconfirmed = Some(UnconfirmedPurge::Heard);
             }
         }
         Ok(())
@@ -547,7 +554,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
 
 /// Lists grants, oldest first.
 #[derive(Debug)]
-pub struct Grants {
+pub struct ListGrants {
     /// Only the grants that we gave, or only those that we hold. `None` lists both.
     pub direction: Option<Direction>,
     /// Only the grants with the peer of this name or id.
@@ -556,20 +563,20 @@ pub struct Grants {
     pub page: Page,
 }
 
-impl Task for Grants {
+impl Task for ListGrants {
     type Output = Listing<GrantView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut grants = match self.peer {
-            Some(peer) => Grant::with(tx, Relationship::named(tx, &peer)?.id)?,
-            None => Grant::all(tx)?,
+            Some(peer) => Grant::load_all_with(tx, Relationship::resolve(tx, &peer)?.id)?,
+            None => Grant::load_all(tx)?,
         };
         grants.retain(|grant| {
             self.direction
                 .is_none_or(|direction| direction == grant.direction)
         });
         grants.sort_by_key(|grant| (grant.not_before, grant.id));
-        let Listing { items, next } = self.page.of(grants, |grant| grant.shown.long());
+        let Listing { items, next } = self.page.select(grants, |grant| grant.shown_id.long());
         Ok(Listing {
             items: grant_views(tx, &items)?,
             next,
@@ -578,10 +585,10 @@ impl Task for Grants {
 }
 
 fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
-    let mut peers = Peers::new(tx);
+    let mut peers = PeerCache::new(tx);
     grants
         .iter()
-        .filter_map(|grant| peers.grant(grant).transpose())
+        .filter_map(|grant| peers.grant_view(grant).transpose())
         .collect()
 }
 
@@ -590,19 +597,23 @@ fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>> {
-    access_among(tx, path, &Grant::all(tx)?)
+pub fn field_access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>> {
+    field_access_among(tx, path, &Grant::load_all(tx)?)
 }
 
-/// Like [`access`], among these grants only.
-fn access_among(tx: &Tx<'_>, path: &FieldPath, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
-    let audience = about::audience(tx, &path.record)?;
+/// Like [`field_access`], among these grants only.
+fn field_access_among(
+    tx: &Tx<'_>,
+    path: &FieldPath,
+    grants: &[Grant],
+) -> StoreResult<Vec<GrantView>> {
+    let audience = subject::load_audience(tx, &path.record)?;
     let mut covering = Vec::new();
     for grant in grants
         .iter()
-        .filter_map(|grant| grant.as_holding(path, tx.wall()))
+        .filter_map(|grant| grant.narrowed_to_field(path, tx.wall()))
     {
-        if grant.direction == Direction::Held || may_have_gone(tx, audience, &grant, path)? {
+        if grant.direction == Direction::Held || may_have_delivered(tx, audience, &grant, path)? {
             covering.push(grant);
         }
     }
@@ -627,13 +638,13 @@ fn access_among(tx: &Tx<'_>, path: &FieldPath, grants: &[Grant]) -> StoreResult<
 ///
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
-pub fn grant(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Option<GrantView>> {
-    Peers::new(tx).grant(grant)
+pub fn grant_view(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Option<GrantView>> {
+    PeerCache::new(tx).grant_view(grant)
 }
 
 /// Lists asks, oldest first.
 #[derive(Debug)]
-pub struct Asks {
+pub struct ListAsks {
     /// Only the asks to us, or only ours. `None` lists both.
     pub direction: Option<AskDirection>,
     /// Reads none of the ended asks. The open ones of a closed relationship show as withdrawn.
@@ -642,27 +653,27 @@ pub struct Asks {
     pub page: Page,
 }
 
-impl Task for Asks {
+impl Task for ListAsks {
     type Output = Listing<AskView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut asks = if self.only_open {
-            Ask::all_open(tx)?
+            Ask::load_all_open(tx)?
         } else {
-            Ask::all(tx)?
+            Ask::load_all(tx)?
         };
         asks.sort_by_key(|ask| (ask.at, ask.id));
         asks.retain(|ask| {
             self.direction
                 .is_none_or(|direction| direction == ask.direction)
         });
-        let Listing { items, next } = self.page.of(asks, |ask| ask.shown.long());
+        let Listing { items, next } = self.page.select(asks, |ask| ask.shown_id.long());
 
-        let mut peers = Peers::new(tx);
+        let mut peers = PeerCache::new(tx);
         let mut views = Vec::with_capacity(items.len());
         for ask in items {
             if let Some(facts) = peers.facts(ask.relationship)? {
-                views.push(ask.shown_in(facts.state).view(&facts.petname));
+                views.push(ask.effective_in(facts.state).view(&facts.petname));
             }
         }
         Ok(Listing { items: views, next })
@@ -679,18 +690,18 @@ pub fn preview(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
     selectors: &[Selector],
-    missing: Missing,
+    missing: OnMissingField,
 ) -> StepResult<Vec<FieldView>> {
     let mut views = Vec::new();
     let mut columns = Columns::new();
     for selector in selectors {
         let values = match selector {
             Selector::Field(path) => {
-                let read =
-                    about::refuse_another(tx, peer, path).and_then(|()| record::field(tx, path));
+                let read = subject::reject_other_subject(tx, peer, path)
+                    .and_then(|()| record::read_field(tx, path));
                 match read {
                     Ok(view) => vec![view],
-                    Err(StepError::Refused(_)) if missing == Missing::Skipped => continue,
+                    Err(StepError::Refused(_)) if missing == OnMissingField::Skip => continue,
                     Err(error) => return Err(error),
                 }
             }
@@ -729,8 +740,9 @@ fn read_columns<'a>(
         }
     }
 
-    let is_unaccepted = |path: &FieldPath| gift::acceptance::waits(tx, &path.record, &path.field);
-    let values = record::columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES, is_unaccepted)?;
+    let is_unaccepted =
+        |path: &FieldPath| gift::acceptance::awaits_acceptance(tx, &path.record, &path.field);
+    let values = record::read_columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES, is_unaccepted)?;
     Ok(fields
         .into_iter()
         .map(|field| (kind, field))
@@ -740,7 +752,7 @@ fn read_columns<'a>(
 
 /// Lists the entries of the logs, oldest first.
 #[derive(Debug)]
-pub struct Log {
+pub struct ListEntries {
     /// Only the entries exchanged with the peer of this name or id.
     pub peer: Option<String>,
     /// Only the entries from this time on.
@@ -749,22 +761,22 @@ pub struct Log {
     pub page: Page,
 }
 
-impl Task for Log {
+impl Task for ListEntries {
     type Output = Listing<EntryView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        entries(tx, &self)
+        list_entries(tx, &self)
     }
 }
 
-/// Runs a [`Log`] query without a transaction that can write.
-pub(crate) fn entries(
+/// Runs a [`ListEntries`] query without a transaction that can write.
+pub(crate) fn list_entries(
     tx: &Tx<'_>,
-    Log { peer, since, page }: &Log,
+    ListEntries { peer, since, page }: &ListEntries,
 ) -> StepResult<Listing<EntryView>> {
-    let peers = Relationship::named_or_all(tx, peer.as_deref())?;
+    let peers = Relationship::resolve_or_all(tx, peer.as_deref())?;
     let views = entries_since(tx, &peers, *since)?;
-    Ok(page.of(views, entry_cursor))
+    Ok(page.select(views, entry_cursor))
 }
 
 /// The entries of all logs of these peers from a time on, oldest first.
@@ -776,8 +788,8 @@ fn entries_since(
     let is_recent = |at, _: &Body| since.is_none_or(|since| at >= since);
     let mut views = Vec::new();
     for relationship in peers {
-        for log in incarnation::logs(tx, relationship)? {
-            views.extend(entries_of(tx, relationship, log, 1, is_recent)?);
+        for log in incarnation::all_logs(tx, relationship)? {
+            views.extend(list_log_entries(tx, relationship, log, 1, is_recent)?);
         }
     }
 
@@ -790,18 +802,18 @@ fn entry_cursor(view: &EntryView) -> String {
 }
 
 /// The views of those entries of one log that `filter` accepts, from the sequence `first` on.
-fn entries_of(
+fn list_log_entries(
     tx: &Tx<'_>,
     relationship: &Relationship,
     (log, direction): (LogId, &'static str),
     first: u64,
     filter: impl Fn(Timestamp, &Body) -> bool,
 ) -> StoreResult<Vec<EntryView>> {
-    let start = log::pruned::Start::of(tx, relationship.id.scope(log))?;
+    let start = log::pruned::LogStart::load_or_default(tx, relationship.id.scope(log))?;
     let mut views = Vec::new();
     let mut last_profile: Option<Profile> = None;
     for sequence in first.max(start.sequence).. {
-        let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else {
+        let Some((mut wire, body)) = kinds::load_body(tx, relationship, log, sequence)? else {
             break;
         };
         if direction == "received" {
@@ -817,7 +829,7 @@ fn entries_of(
         }
 
         if filter(wire.at, &body) {
-            let mut view = entry(tx, relationship, log, sequence, direction, &wire, &body)?;
+            let mut view = entry_view(tx, relationship, log, sequence, direction, &wire, &body)?;
             if changes_only_mailbox {
                 let (message_id, _) = &mut view.summary;
                 *message_id = "log-mailbox";
@@ -832,7 +844,7 @@ fn entries_of(
 /// of ours that it acknowledges.
 fn plausible_time(tx: &Tx<'_>, peer: &Relationship, entry: &WireBody) -> Timestamp {
     let acknowledged = entry.acknowledged;
-    match kinds::kept_body(tx, peer, acknowledged.log, acknowledged.sequence) {
+    match kinds::load_body(tx, peer, acknowledged.log, acknowledged.sequence) {
         Ok(Some((ours, _))) if entry.at < ours.at && ours.at <= tx.wall() => {
             ours.at.after(Duration::from_millis(1))
         }
@@ -842,7 +854,7 @@ fn plausible_time(tx: &Tx<'_>, peer: &Relationship, entry: &WireBody) -> Timesta
 
 /// Builds the view of one entry: the line of its kind, with what the store knows of its grant, of a
 /// rule that made it, and of downloads.
-fn entry(
+fn entry_view(
     tx: &Tx<'_>,
     relationship: &Relationship,
     log: LogId,
@@ -851,16 +863,16 @@ fn entry(
     wire: &WireBody,
     body: &Body,
 ) -> StoreResult<EntryView> {
-    let names = Names {
+    let names = LogContext {
         tx,
         peer: relationship,
     };
     let mut line = body.line(&names)?;
     if let Some(grant_id) = line.grant
-        && let Some(grant) = names.case::<Grant>(grant_id)?
+        && let Some(grant) = names.find_case::<Grant>(grant_id)?
     {
-        line.id = gift::log_line(&grant, line.id);
-        line.grant = Some(grant.shown);
+        line.id = gift::log_message_id(&grant, line.id);
+        line.grant = Some(grant.shown_id);
         add_recipients(tx, &mut line, &grant, log, seq)?;
     }
 
@@ -869,12 +881,12 @@ fn entry(
         Body::Answered(answered) => Some(answered.ask),
         _ => None,
     };
-    if direction == "sent" && Ruled::answered(tx, relationship.id, answered_ask)? {
+    if direction == "sent" && RuleAnswer::exists_for(tx, relationship.id, answered_ask)? {
         line.facts.push(("by", "rule".to_owned()));
     }
 
     if direction == "received" && matches!(body, Body::Used(_)) {
-        let downloaded = usage::downloaded_in(&names, wire)?;
+        let downloaded = usage::downloaded_selectors(&names, wire)?;
         if !downloaded.is_empty() {
             line.facts.push(("downloaded", downloaded.join(", ")));
         }
@@ -920,7 +932,7 @@ fn add_recipients(
     let (id, recipients) = match line.id {
         "log-granted" => ("log-granted-naming", names.join(", ")),
         "log-purged" => ("log-purged-naming", names.join(", ")),
-        "log-used" => match usage::passed_to(tx, grant.relationship, log, sequence)? {
+        "log-used" => match usage::recipient_of_entry(tx, grant.relationship, log, sequence)? {
             Some(name) => ("log-passed", name),
             None => return Ok(()),
         },
@@ -933,9 +945,9 @@ fn add_recipients(
 
 /// Whether a grant may have delivered a field. A `*` from before this home's present rule covered
 /// every record.
-pub(crate) fn may_have_gone(
+pub(crate) fn may_have_delivered(
     tx: &Tx<'_>,
-    audience: Whose,
+    audience: RecordSubject,
     grant: &Grant,
     path: &FieldPath,
 ) -> StoreResult<bool> {
@@ -946,8 +958,8 @@ pub(crate) fn may_have_gone(
         .filter(|selector| selector.covers(path));
     let mut was_for_holder = false;
     for selector in selectors {
-        was_for_holder |= audience.goes_to(grant.relationship, selector)
+        was_for_holder |= audience.may_go_to(grant.relationship, selector)
             && !gift::was_always_withheld(tx, grant, selector, &path.record)?;
     }
-    Ok(was_for_holder || rule(tx)?.is_some_and(|rule| grant.not_before < rule.since))
+    Ok(was_for_holder || load_home_kind(tx)?.is_some_and(|rule| grant.not_before < rule.since))
 }

@@ -36,7 +36,7 @@ pub struct PlannedAsk {
     /// When the grant is to end, if ever.
     pub until: Option<Timestamp>,
     /// How long the grant is to last from the moment of asking.
-    pub lasts: Option<Duration>,
+    pub duration: Option<Duration>,
     /// The mode that it asks for.
     pub mode: Mode,
     /// The company's own terms, if the ask brings any.
@@ -48,47 +48,50 @@ pub struct PlannedAsk {
 pub(crate) struct Arrival {
     /// The ask that is sent once the peer has acknowledged that we are paired.
     pub(crate) ask: Option<PlannedAsk>,
-    pub(crate) by_code: Option<ByCode>,
+    pub(crate) by_code: Option<CodeArrival>,
     /// The six words of a pairing that a choice of an offer began. Nobody compared them.
     pub(crate) by_offer: Option<Vec<String>>,
 }
 
 /// What both sides keep of a pairing by a counter code.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct ByCode {
+pub(crate) struct CodeArrival {
     /// The code's name.
     pub(crate) name: [u8; 16],
     /// The six words, which nobody compared during the pairing.
     pub(crate) words: Vec<String>,
     /// The first ask that the scanner received, which no rule answers.
-    pub(crate) request: Option<AskId>,
+    pub(crate) first_ask: Option<AskId>,
 }
 
 impl Coded for Arrival {}
 
 impl Arrival {
-    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
+    pub(crate) fn load_or_default(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::arrival(id))?.unwrap_or_default())
     }
 
     /// The relationships that began when we scanned a code.
-    pub(crate) fn scanned(tx: &Tx<'_>, code: &[u8; 16]) -> StoreResult<Vec<RelationshipId>> {
-        let rows = tx.scan_all::<PeerRef>(&Key::scanned(tx.invitation_tag(code)))?;
+    pub(crate) fn peers_from_code(
+        tx: &Tx<'_>,
+        code: &[u8; 16],
+    ) -> StoreResult<Vec<RelationshipId>> {
+        let rows = tx.scan_all::<PeerRef>(&Key::scanned_code(tx.invitation_tag(code)))?;
         Ok(rows.into_iter().map(|(_, PeerRef(id))| id).collect())
     }
 
     /// Adds a relationship to the index of the code that we scanned.
-    pub(crate) fn note_scanned(tx: &mut Tx<'_>, code: &[u8; 16], id: RelationshipId) {
+    pub(crate) fn index_scanned_code(tx: &mut Tx<'_>, code: &[u8; 16], id: RelationshipId) {
         tx.put(
-            &Key::scanned(tx.invitation_tag(code)).and(id.as_bytes()),
+            &Key::scanned_code(tx.invitation_tag(code)).join(id.as_bytes()),
             &PeerRef(id),
         );
     }
 
     /// Deletes a relationship's row, and its entry in the index of scanned codes.
     pub(crate) fn erase(tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        if let Some(by_code) = Self::of(tx, id)?.by_code {
-            tx.delete(&Key::scanned(tx.invitation_tag(&by_code.name)).and(id.as_bytes()));
+        if let Some(by_code) = Self::load_or_default(tx, id)?.by_code {
+            tx.delete(&Key::scanned_code(tx.invitation_tag(&by_code.name)).join(id.as_bytes()));
         }
         tx.delete(&Key::arrival(id));
         Ok(())
@@ -96,28 +99,28 @@ impl Arrival {
 
     /// Notes an ask that has just come, and returns whether it is the first of a peer whose code we
     /// scanned.
-    pub(crate) fn is_request_of_code(
+    pub(crate) fn mark_if_first_ask_of_code(
         tx: &mut Tx<'_>,
         peer: &Relationship,
         ask: AskId,
     ) -> StoreResult<bool> {
-        let mut arrival = Self::of(tx, peer.id)?;
+        let mut arrival = Self::load_or_default(tx, peer.id)?;
         let Some(by_code) = &mut arrival.by_code else {
             return Ok(false);
         };
-        if by_code.request.is_some() || peer.side != Side::Scanner {
+        if by_code.first_ask.is_some() || peer.side != Side::Scanner {
             return Ok(false);
         }
 
-        by_code.request = Some(ask);
+        by_code.first_ask = Some(ask);
         arrival.save(tx, peer.id);
         Ok(true)
     }
 
     /// Whether this peer scanned a code of ours or a choice led to it, so that our side confirms as
     /// soon as it has.
-    pub(crate) fn confirms_itself(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-        let arrival = Self::of(tx, peer.id)?;
+    pub(crate) fn confirms_automatically(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+        let arrival = Self::load_or_default(tx, peer.id)?;
         let scanned_our_code = peer.side == Side::Inviter && arrival.by_code.is_some();
         Ok(!peer.confirmed_here && (arrival.by_offer.is_some() || scanned_our_code))
     }
@@ -127,7 +130,7 @@ impl Arrival {
     pub(crate) fn is_chosen_seller(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         Ok(peer.side == Side::Inviter
             && !peer.confirmed_here
-            && Self::of(tx, peer.id)?.by_offer.is_some())
+            && Self::load_or_default(tx, peer.id)?.by_offer.is_some())
     }
 
     /// Writes the row, or deletes it if it is empty.

@@ -30,12 +30,12 @@ use crate::{
 pub(crate) struct Backlog {
     id: RelationshipId,
     /// Oldest first. The first one is always unreadable.
-    pub(crate) entries: Vec<Deferred>,
+    pub(crate) entries: Vec<DeferredEntry>,
 }
 
 /// One entry that waits.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct Deferred {
+pub(crate) struct DeferredEntry {
     pub(crate) sequence: u64,
     pub(crate) kind: u16,
     pub(crate) received: Timestamp,
@@ -57,7 +57,7 @@ impl Drop for Payload {
 }
 
 impl Backlog {
-    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
+    pub(crate) fn load_or_default(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::backlog(id))?.unwrap_or(Self {
             id,
             entries: Vec::new(),
@@ -65,7 +65,7 @@ impl Backlog {
     }
 
     /// The next relationship that has a backlog.
-    pub(crate) fn next(
+    pub(crate) fn next_peer(
         tx: &Tx<'_>,
         after: Option<RelationshipId>,
     ) -> StoreResult<Option<RelationshipId>> {
@@ -81,9 +81,9 @@ impl Backlog {
     pub(crate) fn push(
         &mut self,
         tx: &mut Tx<'_>,
-        entry: Deferred,
+        entry: DeferredEntry,
         payload: Option<&[u8]>,
-    ) -> StoreResult<Vec<Deferred>> {
+    ) -> StoreResult<Vec<DeferredEntry>> {
         if let Some(payload) = payload
             && !payload.is_empty()
         {
@@ -114,13 +114,13 @@ impl Backlog {
     pub(crate) fn remove(
         &mut self,
         tx: &mut Tx<'_>,
-        should_remove: impl Fn(&Deferred) -> bool,
-    ) -> StoreResult<Vec<Deferred>> {
+        should_remove: impl Fn(&DeferredEntry) -> bool,
+    ) -> StoreResult<Vec<DeferredEntry>> {
         let mut removed = Vec::new();
         for mut entry in std::mem::take(&mut self.entries) {
             let has_no_blocker = self.entries.is_empty() && !entry.is_unreadable;
             if should_remove(&entry) || has_no_blocker {
-                shred(tx, self.id, &mut entry)?;
+                shred_payload(tx, self.id, &mut entry)?;
                 removed.push(entry);
             } else {
                 self.entries.push(entry);
@@ -142,7 +142,7 @@ impl Backlog {
     pub(crate) fn shred_payloads(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.entries.iter().any(|entry| entry.payload_bytes > 0) {
             for entry in &mut self.entries {
-                shred(tx, self.id, entry)?;
+                shred_payload(tx, self.id, entry)?;
             }
             tx.put(&Key::backlog(self.id), self);
         }
@@ -150,7 +150,7 @@ impl Backlog {
     }
 
     /// Reads the payload of a waiting entry, if it has one.
-    pub(crate) fn payload(
+    pub(crate) fn load_payload(
         &self,
         tx: &Tx<'_>,
         sequence: u64,
@@ -161,10 +161,14 @@ impl Backlog {
 }
 
 /// Deletes an entry's payload, and schedules the key rotation that makes its old bytes unreadable.
-fn shred(tx: &mut Tx<'_>, id: RelationshipId, entry: &mut Deferred) -> StoreResult<()> {
+fn shred_payload(
+    tx: &mut Tx<'_>,
+    id: RelationshipId,
+    entry: &mut DeferredEntry,
+) -> StoreResult<()> {
     if std::mem::take(&mut entry.payload_bytes) > 0 {
         tx.delete(&Key::backlog_payload(id, entry.sequence));
-        Job::reseal(tx, id.as_bytes()[0])?;
+        Job::schedule_reseal(tx, id.as_bytes()[0])?;
     }
     Ok(())
 }

@@ -16,7 +16,7 @@ use crate::{
     },
     peer::markets::{self, Market},
     step::{
-        effect::{Effect, Errand, OwnBox, Route, Serves},
+        effect::{BoxAudience, Effect, MarketAction, MarketRoute, OwnBox},
         tx::Tx,
     },
     wire::extras::BoxList,
@@ -24,72 +24,72 @@ use crate::{
 
 /// The boxes of both sides of a relationship. It is part of the relationship's row.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Boxes {
+pub struct RelationshipBoxes {
     /// The boxes in the peer's newest profile.
-    pub(crate) theirs: Vec<BoxAddress>,
+    pub(crate) peer_boxes: Vec<BoxAddress>,
     /// The markets that its invitation named and that are not ours. They serve this relationship
     /// alone.
-    named: Vec<MarketUrl>,
+    invitation_markets: Vec<MarketUrl>,
     /// Whether the two sides need boxes. It stays set, so that a laptop that moves between networks
     /// opens no new boxes.
     pub(crate) is_needed: bool,
     /// Where ours are open, in ascending order. The access is kept so that a box is closed through
     /// its proxy too.
-    pub(crate) own: Vec<MarketAccess>,
+    pub(crate) own_markets: Vec<MarketAccess>,
     /// Whether the last profile that we sent lists other boxes than we have now.
-    pub(crate) is_untold: bool,
+    pub(crate) needs_announcing: bool,
 }
 
 /// What a relationship needs its boxes for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Usage {
+pub(crate) enum BoxNeed {
     /// It has ended, and needs none.
     Settled,
     /// It is open, and needs boxes at the markets that are in use.
     Open,
     /// We hold grants. The peer may leave a revocation in any box that we ever announced, also at a
     /// market that we have removed.
-    HoldingLoans,
+    HoldingGrants,
 }
 
-impl Boxes {
+impl RelationshipBoxes {
     /// Allows the markets of an invitation that our person accepted. Beyond the limit, the oldest
     /// allowed ones are dropped.
-    pub(crate) fn allow(&mut self, markets: &[MarketUrl]) {
-        self.named.retain(|url| !markets.contains(url));
-        self.named.splice(..0, markets.iter().cloned());
-        self.named.truncate(MARKETS_MAX);
+    pub(crate) fn allow_markets(&mut self, markets: &[MarketUrl]) {
+        self.invitation_markets.retain(|url| !markets.contains(url));
+        self.invitation_markets.splice(..0, markets.iter().cloned());
+        self.invitation_markets.truncate(MARKETS_MAX);
     }
 
     /// Notes that the two sides need boxes, unless there is no market to have them at.
-    pub(crate) fn need(&mut self, our_markets: &[Market]) {
-        self.is_needed |= !our_markets.is_empty() || !self.named.is_empty();
+    pub(crate) fn mark_needed(&mut self, our_markets: &[Market]) {
+        self.is_needed |= !our_markets.is_empty() || !self.invitation_markets.is_empty();
     }
 
     /// Decides at which markets we have a box, and notes if the peer has to learn of a change.
-    pub(crate) fn place(&mut self, our_markets: &[Market], need: Usage) {
+    pub(crate) fn update_own_markets(&mut self, our_markets: &[Market], need: BoxNeed) {
         // A market that became ours goes when our person removes it.
-        self.named
+        self.invitation_markets
             .retain(|url| our_markets.iter().all(|market| market.url != *url));
 
         let mut own = Vec::new();
-        if self.is_needed && need != Usage::Settled {
+        if self.is_needed && need != BoxNeed::Settled {
             let urls = our_markets
                 .iter()
                 .map(|market| &market.url)
-                .chain(&self.named);
-            own.extend(urls.map(|url| markets::access(our_markets, url)));
+                .chain(&self.invitation_markets);
+            own.extend(urls.map(|url| markets::access_for(our_markets, url)));
         }
-        if need == Usage::HoldingLoans {
+        if need == BoxNeed::HoldingGrants {
             own.extend(self.at_former_markets(our_markets).cloned());
             own.truncate(PEER_BOXES_MAX);
         }
 
         own.sort();
         let new_urls = own.iter().map(|access| &access.url);
-        let old_urls = self.own.iter().map(|access| &access.url);
-        self.is_untold |= !new_urls.eq(old_urls);
-        self.own = own;
+        let old_urls = self.own_markets.iter().map(|access| &access.url);
+        self.needs_announcing |= !new_urls.eq(old_urls);
+        self.own_markets = own;
     }
 
     /// Our boxes at markets that we no longer use otherwise.
@@ -97,25 +97,25 @@ impl Boxes {
         &'a self,
         our_markets: &'a [Market],
     ) -> impl Iterator<Item = &'a MarketAccess> {
-        self.own.iter().filter(|access| {
-            !self.named.contains(&access.url)
+        self.own_markets.iter().filter(|access| {
+            !self.invitation_markets.contains(&access.url)
                 && our_markets.iter().all(|market| market.url != access.url)
         })
     }
 
     /// How we contact a market, if we have a box there.
     pub(crate) fn access_to(&self, market: &MarketUrl) -> Option<&MarketAccess> {
-        self.own.iter().find(|access| access.url == *market)
+        self.own_markets.iter().find(|access| access.url == *market)
     }
 
     /// Our boxes, as a profile lists them.
-    pub(crate) fn list(&self, seed: &SecretKey) -> Option<BoxList> {
-        (!self.own.is_empty()).then(|| BoxList(addresses(seed, &self.own)))
+    pub(crate) fn to_box_list(&self, seed: &SecretKey) -> Option<BoxList> {
+        (!self.own_markets.is_empty()).then(|| BoxList(derive_addresses(seed, &self.own_markets)))
     }
 
     /// The peer's boxes at the markets where we have one too.
-    pub fn shared(&self) -> impl Iterator<Item = (MarketAccess, BoxName)> {
-        self.theirs.iter().filter_map(|address| {
+    pub fn shared_boxes(&self) -> impl Iterator<Item = (MarketAccess, BoxName)> {
+        self.peer_boxes.iter().filter_map(|address| {
             let access = self.access_to(&address.market)?;
             Some((access.clone(), address.name))
         })
@@ -123,58 +123,58 @@ impl Boxes {
 
     /// Whether the peer can be called through a market.
     #[must_use]
-    pub fn is_shared(&self) -> bool {
-        self.shared().next().is_some()
+    pub fn has_shared_market(&self) -> bool {
+        self.shared_boxes().next().is_some()
     }
 }
 
 /// The seed of our boxes in one relationship, from its live seed.
 #[must_use]
-pub fn seed(live_seed: &[u8; 32]) -> SecretKey {
+pub fn derive_seed(live_seed: &[u8; 32]) -> SecretKey {
     SecretKey::from_bytes(*live_seed).derive(b"allod/box-seed/1")
 }
 
 /// The slot of our kept messages for one peer. Only we and the market know it, so no stranger can
 /// replace them.
 #[must_use]
-pub fn slot(seed: &SecretKey) -> [u8; 16] {
+pub fn derive_slot(seed: &SecretKey) -> [u8; 16] {
     hmac16(seed, &[b"allod/kept-slot/1"])
 }
 
 /// The address of a seed's box at each of these markets.
-pub(crate) fn addresses(seed: &SecretKey, markets: &[MarketAccess]) -> Vec<BoxAddress> {
+pub(crate) fn derive_addresses(seed: &SecretKey, markets: &[MarketAccess]) -> Vec<BoxAddress> {
     let address = |access: &MarketAccess| BoxAddress {
         market: access.url.clone(),
-        name: BoxSecret::at(seed, &access.url).name(),
+        name: BoxSecret::derive(seed, &access.url).name(),
     };
     markets.iter().map(address).collect()
 }
 
 /// Opens and closes a seed's boxes, so that they are at the `new` markets and no longer at the
 /// `old` ones.
-pub(crate) fn shift(
+pub(crate) fn move_boxes(
     tx: &mut Tx<'_>,
     seed: &SecretKey,
-    serves: Serves,
+    serves: BoxAudience,
     old: &[MarketAccess],
     new: &[MarketAccess],
 ) {
     let own_box = |access: &MarketAccess| OwnBox {
         market: access.clone(),
-        secret: BoxSecret::at(seed, &access.url),
-        serves,
+        secret: BoxSecret::derive(seed, &access.url),
+        audience: serves,
     };
 
     for access in old {
         if !new.iter().any(|other| other.url == access.url) {
-            tx.effect(Effect::Market(Errand::Close(own_box(access))));
+            tx.push_effect(Effect::Market(MarketAction::Close(own_box(access))));
         }
     }
 
     // A box is also opened again if only the way to contact its market has changed.
     for access in new {
         if !old.contains(access) {
-            tx.effect(Effect::Market(Errand::Open(own_box(access))));
+            tx.push_effect(Effect::Market(MarketAction::Open(own_box(access))));
         }
     }
 }
@@ -185,11 +185,11 @@ pub(crate) fn routes_to(
     tx: &mut Tx<'_>,
     our_markets: &[Market],
     boxes: &[BoxAddress],
-) -> Vec<Route> {
+) -> Vec<MarketRoute> {
     boxes
         .iter()
-        .map(|address| Route {
-            market: markets::access(our_markets, &address.market),
+        .map(|address| MarketRoute {
+            market: markets::access_for(our_markets, &address.market),
             to: address.name,
             reply: BoxSecret::random(tx.rng),
         })

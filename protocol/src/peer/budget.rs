@@ -16,9 +16,9 @@ use crate::{
         path::Selector,
     },
     peer::{
-        about,
         platform::Platform,
-        relationship::{Relationship, terms_since_pairing},
+        relationship::{Relationship, periods_since_pairing},
+        subject,
     },
     step::{
         store::StoreResult,
@@ -65,9 +65,9 @@ impl Budget {
         let total = spent[self as usize].saturating_add(bytes);
 
         // The holder allows one period more than the lender uses, since their clocks differ.
-        let periods = terms_since_pairing(tx, peer) + u128::from(self == Self::TheirGrants);
-        if total > grown(PEER_BUDGET_BYTES, periods) {
-            tx.note(Note::Reached(Limit::PeerBudget, Some(peer.id)));
+        let periods = periods_since_pairing(tx, peer) + u128::from(self == Self::TheirGrants);
+        if total > limit_after(PEER_BUDGET_BYTES, periods) {
+            tx.note(Note::LimitReached(Limit::PeerBudget, Some(peer.id)));
             return Ok(None);
         }
 
@@ -78,7 +78,10 @@ impl Budget {
 }
 
 /// The bytes that a case with these selectors and texts is charged.
-pub(crate) fn weight<'s>(selectors: impl IntoIterator<Item = &'s Selector>, texts: &[&str]) -> u64 {
+pub(crate) fn cost_bytes<'s>(
+    selectors: impl IntoIterator<Item = &'s Selector>,
+    texts: &[&str],
+) -> u64 {
     let selector_bytes: u64 = selectors
         .into_iter()
         .map(|selector| SELECTOR_BYTES + selector.text().len() as u64)
@@ -89,14 +92,14 @@ pub(crate) fn weight<'s>(selectors: impl IntoIterator<Item = &'s Selector>, text
 
 /// The size that this peer's log may have now.
 pub(crate) fn log_max_bytes(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<u64> {
-    let initial = if about::is_companys(tx)? {
+    let initial = if subject::is_company(tx)? {
         CUSTOMER_LOG_BYTES
-    } else if Platform::of(tx)? == Platform::Phone {
+    } else if Platform::load(tx)? == Platform::Phone {
         PHONE_LOG_BYTES
     } else {
         PEER_LOG_BYTES
     };
-    Ok(grown(initial, terms_since_pairing(tx, peer)))
+    Ok(limit_after(initial, periods_since_pairing(tx, peer)))
 }
 
 /// What a peer's new log counts from the start, given the size of its former one.
@@ -108,14 +111,14 @@ pub(crate) fn carried_over_bytes(
     peer: &Relationship,
     former_bytes: u64,
 ) -> StoreResult<u64> {
-    if Platform::of(tx)? != Platform::Phone {
+    if Platform::load(tx)? != Platform::Phone {
         return Ok(0);
     }
     Ok(former_bytes.min(log_max_bytes(tx, peer)? - PHONE_LOG_BYTES / BUDGET_GROWTH))
 }
 
 /// A limit after it has grown for this many periods.
-fn grown(initial: u64, periods: u128) -> u64 {
+fn limit_after(initial: u64, periods: u128) -> u64 {
     let periods = u64::try_from(periods).unwrap_or(u64::MAX);
     let growth = (initial / BUDGET_GROWTH).saturating_mul(periods);
     initial.saturating_add(growth)

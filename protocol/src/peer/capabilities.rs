@@ -21,27 +21,27 @@ pub struct Capabilities {
     /// The peer's newest list.
     pub theirs: Speaks,
     /// Our list, as last sent to the peer.
-    pub told: Speaks,
+    pub announced: Speaks,
     /// When the peer last said that it cannot read an entry of ours; none if its list changed
     /// since.
-    pub too_old: Option<Timestamp>,
+    pub reported_too_old_at: Option<Timestamp>,
 }
 
 impl Coded for Capabilities {}
 
 impl Capabilities {
     /// Loads a relationship's row, or an empty one.
-    pub fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
-        Ok(tx.get(&Key::vocabulary(id))?.unwrap_or_default())
+    pub fn load_or_default(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
+        Ok(tx.get(&Key::capabilities(id))?.unwrap_or_default())
     }
 
     pub(crate) fn save(&self, tx: &mut Tx<'_>, id: RelationshipId) {
-        tx.put(&Key::vocabulary(id), self);
+        tx.put(&Key::capabilities(id), self);
     }
 }
 
 /// The kinds that every node reads in version 1. This list never grows.
-fn is_base(kind: u16) -> bool {
+fn is_base_kind(kind: u16) -> bool {
     matches!(kind, 1 | 2 | 5..=14 | 17 | 18 | 20..=23)
 }
 
@@ -52,32 +52,36 @@ pub(crate) fn peer_reads(
     (kind, version): (u16, u16),
     extras: &Extras,
 ) -> StoreResult<bool> {
-    if is_base(kind) && version == 1 && extras.even().next().is_none() {
+    if is_base_kind(kind) && version == 1 && extras.required_numbers().next().is_none() {
         return Ok(true);
     }
 
-    let peer_kinds = Capabilities::of(tx, id)?.theirs.kinds;
+    let peer_kinds = Capabilities::load_or_default(tx, id)?.theirs.kinds;
     Ok(peer_kinds.iter().any(|supported| {
         supported.kind == kind
             && supported.version >= version
             && extras
-                .even()
+                .required_numbers()
                 .all(|number| supported.extras.contains(&number))
     }))
 }
 
 /// Replaces the peer's list.
-pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> StoreResult<()> {
-    let mut capabilities = Capabilities::of(tx, id)?;
+pub(crate) fn set_peer_capabilities(
+    tx: &mut Tx<'_>,
+    id: RelationshipId,
+    theirs: Speaks,
+) -> StoreResult<()> {
+    let mut capabilities = Capabilities::load_or_default(tx, id)?;
     capabilities.theirs = theirs;
-    capabilities.too_old = None;
+    capabilities.reported_too_old_at = None;
     capabilities.save(tx, id);
     Ok(())
 }
 
 /// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not
 /// block the rest of their step.
-pub(crate) fn unless_too_old<T>(result: StepResult<T>) -> StepResult<Option<T>> {
+pub(crate) fn ignore_peer_too_old<T>(result: StepResult<T>) -> StepResult<Option<T>> {
     match result {
         Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
         other => other.map(Some),

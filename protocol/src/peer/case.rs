@@ -14,12 +14,12 @@ use crate::{
     peer::relationship::Relationship,
     step::{
         deadline::Deadline,
-        short_id::{self, ShownRow},
+        short_id::{self, ShownIdRow},
         store::{StoreFault, StoreResult},
         table::{Key, Table},
         tx::{StepResult, Tx},
     },
-    wire::statement::Open,
+    wire::statement::OpenCase,
 };
 
 /// Implemented only by the table in [`crate::dispatch::cases`]. A case that is missing there would
@@ -27,24 +27,24 @@ use crate::{
 #[diagnostic::on_unimplemented(
     message = "add `{Self}` to the table in protocol/src/dispatch/cases.rs"
 )]
-pub trait Listed {}
+pub trait Registered {}
 
 /// The row that each side keeps of one case.
-pub trait Case: Coded + Listed {
+pub trait Case: Coded + Registered {
     /// The type of its id.
     type Id: ShortId;
     /// The number of its type in the statement after a restore.
     const TYPE: u16;
     /// Whether the two sides of a closed relationship stay in contact until it is settled.
-    const OUTLIVES: bool;
-    /// Whether [`Case::due`] can change. If not, saving need not write the deadline again.
-    const DUE_MOVES: bool = true;
+    const OUTLIVES_RELATIONSHIP: bool;
+    /// Whether [`Case::deadline`] can change. If not, saving need not write the deadline again.
+    const DEADLINE_CAN_CHANGE: bool = true;
 
     /// Its relationship, and its id on the wire.
     fn key(&self) -> (RelationshipId, Self::Id);
 
     /// Sets the id that people see. See [`crate::step::short_id`].
-    fn show_as(&mut self, id: Self::Id);
+    fn set_shown_id(&mut self, id: Self::Id);
 
     /// Whether our side began it.
     fn is_ours(&self) -> bool;
@@ -61,57 +61,62 @@ pub trait Case: Coded + Listed {
     fn not_found(id: &str) -> Refusal;
 
     /// Its next deadline while it is open.
-    fn due(&self) -> Option<Timestamp>;
+    fn deadline(&self) -> Option<Timestamp>;
 
     /// The deadline has come. This should end the case, or save it with a later deadline or none.
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
+    fn on_deadline(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
 
     /// A deadline has come after the case ended. A case that is kept only for a time deletes itself
     /// here.
-    fn expire(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline_after_end(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> StepResult<()> {
         Ok(())
     }
 
     /// Its state, for the statement after a restore.
-    fn state(&self) -> Vec<(u16, u32)>;
+    fn stated_state(&self) -> Vec<(u16, u32)>;
 
     /// Another case that is stated together with this one.
-    fn implies(&self) -> Option<Open> {
+    fn implied_case(&self) -> Option<OpenCase> {
         None
     }
 
     /// Reconciles it with `theirs`, the peer's statement of it after a restore. This is not called
     /// for a settled case that the peer does not state.
-    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
+    fn reconcile(
+        self,
+        theirs: Option<&OpenCase>,
+        peer: &Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()>;
 
     /// Whether our case and the peer's row of it agree, as they must once each side has all entries
     /// of the other.
     fn agrees_with(&self, theirs: &Self) -> bool;
 
     /// Where its rows are stored.
-    fn prefix(section: Shelf) -> Key {
+    fn key_prefix(section: CaseTable) -> Key {
         let table = match section {
-            Shelf::Open => Table::Cases,
-            Shelf::Ended => Table::EndedCases,
-            Shelf::Ids => Table::CaseIds,
+            CaseTable::Open => Table::Cases,
+            CaseTable::Ended => Table::EndedCases,
+            CaseTable::Ids => Table::CaseIds,
         };
-        Key::table(table).and(&Self::TYPE.to_le_bytes())
+        Key::table(table).join(&Self::TYPE.to_le_bytes())
     }
 
     /// Stores a new case, with its shown id and its deadline.
-    fn begin(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+    fn insert(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let (relationship, id) = self.key();
         let id: [u8; 16] = id.into();
-        let index = Self::prefix(Shelf::Ids);
+        let index = Self::key_prefix(CaseTable::Ids);
         let shown_id = if self.is_ours() {
-            tx.put(&index.and(&id), &ShownRow { relationship, id });
+            tx.put(&index.join(&id), &ShownIdRow { relationship, id });
             id
         } else {
-            short_id::enter(tx, index, relationship, id)?
+            short_id::register(tx, index, relationship, id)?
         };
-        self.show_as(shown_id.into());
+        self.set_shown_id(shown_id.into());
 
-        if !Self::DUE_MOVES {
+        if !Self::DEADLINE_CAN_CHANGE {
             set_deadline(self, tx);
         }
 
@@ -121,13 +126,13 @@ pub trait Case: Coded + Listed {
 
     /// Writes the row. Ended cases are stored apart, so that listing the open ones stays cheap.
     fn save(&self, tx: &mut Tx<'_>) {
-        let open_key = place::<Self>(Shelf::Open, self.key());
+        let open_key = case_key::<Self>(CaseTable::Open, self.key());
         if self.is_over() {
             tx.delete(&open_key);
-            tx.put(&place::<Self>(Shelf::Ended, self.key()), self);
+            tx.put(&case_key::<Self>(CaseTable::Ended, self.key()), self);
         } else {
             tx.put(&open_key, self);
-            if Self::DUE_MOVES {
+            if Self::DEADLINE_CAN_CHANGE {
                 set_deadline(self, tx);
             }
         }
@@ -135,31 +140,33 @@ pub trait Case: Coded + Listed {
 
     /// Finds a case by its wire id.
     fn find(tx: &Tx<'_>, relationship: RelationshipId, id: Self::Id) -> StoreResult<Option<Self>> {
-        match tx.get(&place::<Self>(Shelf::Open, (relationship, id)))? {
+        match tx.get(&case_key::<Self>(CaseTable::Open, (relationship, id)))? {
             Some(open) => Ok(Some(open)),
-            None => tx.get(&place::<Self>(Shelf::Ended, (relationship, id))),
+            None => tx.get(&case_key::<Self>(CaseTable::Ended, (relationship, id))),
         }
     }
 
     /// Finds the case whose shown id starts with `beginning`. Refuses if none or several do.
-    fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
-        Self::named_among(tx, beginning, |_| true)
+    fn find_by_prefix(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
+        Self::find_by_prefix_where(tx, beginning, |_| true)
     }
 
-    /// Like [`Case::named`], among the cases that `accept` accepts.
-    fn named_among(
+    /// Like [`Case::find_by_prefix`], among the cases that `accept` accepts.
+    fn find_by_prefix_where(
         tx: &Tx<'_>,
         beginning: &str,
         accept: impl Fn(&Self) -> bool,
     ) -> StepResult<Self> {
         let bytes = beginning
-            .strip_prefix(Self::Id::LETTER)
-            .and_then(id::whole_bytes)
+            .strip_prefix(Self::Id::PREFIX)
+            .and_then(id::decode_leading_bytes)
             .ok_or_else(|| Self::not_found(beginning))?;
 
         let mut candidates = Vec::new();
-        for (key, row) in tx.scan_all::<ShownRow>(&Self::prefix(Shelf::Ids).and(&bytes))? {
-            let shown = id::long(Self::Id::LETTER, &key.last_id());
+        for (key, row) in
+            tx.scan_all::<ShownIdRow>(&Self::key_prefix(CaseTable::Ids).join(&bytes))?
+        {
+            let shown = id::format_id(Self::Id::PREFIX, &key.last_id());
             // The prefix has only whole bytes, so the last letters may still differ.
             if !shown.starts_with(beginning) {
                 continue;
@@ -184,32 +191,36 @@ pub trait Case: Coded + Listed {
     }
 
     /// The open cases with a peer, both ways.
-    fn open_with(tx: &Tx<'_>, relationship: RelationshipId) -> StoreResult<Vec<Self>> {
-        let mut cases: Vec<Self> = rows(tx, &[Shelf::Open], relationship.as_bytes())?;
+    fn load_open_with(tx: &Tx<'_>, relationship: RelationshipId) -> StoreResult<Vec<Self>> {
+        let mut cases: Vec<Self> = load_cases(tx, &[CaseTable::Open], relationship.as_bytes())?;
         // Older releases left ended asks among the open ones.
         cases.retain(|case| !case.is_over());
         Ok(cases)
     }
 
     /// All cases with a peer, the open ones first.
-    fn with(tx: &Tx<'_>, relationship: RelationshipId) -> StoreResult<Vec<Self>> {
-        rows(tx, &[Shelf::Open, Shelf::Ended], relationship.as_bytes())
+    fn load_all_with(tx: &Tx<'_>, relationship: RelationshipId) -> StoreResult<Vec<Self>> {
+        load_cases(
+            tx,
+            &[CaseTable::Open, CaseTable::Ended],
+            relationship.as_bytes(),
+        )
     }
 
     /// The open cases with all peers.
-    fn all_open(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        rows(tx, &[Shelf::Open], &[])
+    fn load_all_open(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        load_cases(tx, &[CaseTable::Open], &[])
     }
 
     /// All cases, the open ones first.
-    fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        rows(tx, &[Shelf::Open, Shelf::Ended], &[])
+    fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        load_cases(tx, &[CaseTable::Open, CaseTable::Ended], &[])
     }
 }
 
 /// The three tables in which a type of case has rows.
 #[derive(Clone, Copy, Debug)]
-pub enum Shelf {
+pub enum CaseTable {
     /// The open cases.
     Open,
     /// The cases that have ended.
@@ -218,16 +229,16 @@ pub enum Shelf {
     Ids,
 }
 
-fn place<C: Case>(table: Shelf, (relationship, id): (RelationshipId, C::Id)) -> Key {
-    C::prefix(table)
-        .and(relationship.as_bytes())
-        .and(&id.into())
+fn case_key<C: Case>(table: CaseTable, (relationship, id): (RelationshipId, C::Id)) -> Key {
+    C::key_prefix(table)
+        .join(relationship.as_bytes())
+        .join(&id.into())
 }
 
-fn rows<C: Case>(tx: &Tx<'_>, tables: &[Shelf], within: &[u8]) -> StoreResult<Vec<C>> {
+fn load_cases<C: Case>(tx: &Tx<'_>, tables: &[CaseTable], within: &[u8]) -> StoreResult<Vec<C>> {
     let mut cases = Vec::new();
     for table in tables {
-        cases.extend(tx.rows::<C>(&C::prefix(*table).and(within))?);
+        cases.extend(tx.scan_values::<C>(&C::key_prefix(*table).join(within))?);
     }
     Ok(cases)
 }
@@ -235,8 +246,8 @@ fn rows<C: Case>(tx: &Tx<'_>, tables: &[Shelf], within: &[u8]) -> StoreResult<Ve
 /// Schedules the case's deadline, if it has one. An earlier deadline of the case stays stored, and
 /// is dropped when its time comes.
 fn set_deadline<C: Case>(case: &C, tx: &mut Tx<'_>) {
-    if let Some(due) = case.due() {
+    if let Some(due) = case.deadline() {
         let (relationship, id) = case.key();
-        Deadline::new(relationship, C::TYPE).set(tx, due, id);
+        Deadline::new(relationship, C::TYPE).schedule(tx, due, id);
     }
 }

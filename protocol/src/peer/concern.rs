@@ -26,7 +26,7 @@ use crate::{
 
 /// The stored warnings about a peer, which its messages gave rise to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Noted {
+pub(crate) struct StoredConcerns {
     pub clock: Option<Concern>,
     pub(crate) false_claim_at: Option<Timestamp>,
     pub(crate) quota: Quota,
@@ -39,15 +39,15 @@ pub(crate) struct Quota {
     pub(crate) is_exceeded: bool,
 }
 
-impl Coded for Noted {}
+impl Coded for StoredConcerns {}
 
-impl Noted {
-    pub(crate) fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
+impl StoredConcerns {
+    pub(crate) fn load_or_default(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::concerns(peer))?.unwrap_or_default())
     }
 
     /// Writes the row if it changed. Nothing is noted of a pairing that may still be erased.
-    pub(crate) fn save(&self, tx: &mut Tx<'_>, peer: &Relationship, before: &Self) {
+    pub(crate) fn save_if_changed(&self, tx: &mut Tx<'_>, peer: &Relationship, before: &Self) {
         if self == before || peer.state == PeerState::Pending {
             return;
         }
@@ -60,8 +60,8 @@ impl Noted {
 }
 
 /// All current warnings about a peer.
-pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern>> {
-    let stored = Noted::of(tx, peer.id)?;
+pub(crate) fn list_for(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern>> {
+    let stored = StoredConcerns::load_or_default(tx, peer.id)?;
     let mut concerns = Vec::new();
     if stored
         .false_claim_at
@@ -83,7 +83,10 @@ pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern
         }
     }
 
-    if Capabilities::of(tx, peer.id)?.too_old.is_some() {
+    if Capabilities::load_or_default(tx, peer.id)?
+        .reported_too_old_at
+        .is_some()
+    {
         concerns.push(Concern::Older);
     }
     if tx.has(&Key::backlog(peer.id))? {
@@ -98,7 +101,7 @@ fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Duration> {
     }
     // A restore sets the date to zero to force a rotation. Such keys are as old as the log that the
     // restore began.
-    let own_log = log::own(tx, peer)?.log;
-    let first_entry = log::kept(tx, peer, own_log, 1)?;
+    let own_log = log::load_own(tx, peer)?.log;
+    let first_entry = log::load_body(tx, peer, own_log, 1)?;
     Ok(first_entry.map_or(Duration::ZERO, |body| tx.wall().since(body.at)))
 }

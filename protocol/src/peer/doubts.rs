@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{id::LogId, limits::FORMER_KEYS_KEPT, time::Timestamp},
+    model::{id::LogId, limits::FORMER_KEYS_RETENTION, time::Timestamp},
     step::answer::DoubtView,
     wire::doubt::{Doubt, Objection},
 };
@@ -21,9 +21,9 @@ pub struct Doubts {
     /// When a second node last claimed to be the peer while the first was connected.
     pub(crate) rival_at: Option<Timestamp>,
     /// The peer's offer of a new log, while that waits for approval.
-    pub(crate) waiting: Option<WaitingOffer>,
+    pub(crate) waiting_offer: Option<WaitingOffer>,
     /// What the peer last wrote about us, and when it arrived.
-    pub(crate) theirs: Option<(Doubt, Timestamp)>,
+    pub(crate) peer_doubt: Option<(Doubt, Timestamp)>,
     /// Why the peer does not accept our offer.
     pub(crate) objection: Option<Objection>,
 }
@@ -42,13 +42,14 @@ impl Doubts {
     /// The offer that our person has yet to approve, unless it has not been repeated for a long
     /// time.
     pub(crate) fn offer_awaiting_approval(&self, now: Timestamp) -> Option<WaitingOffer> {
-        self.waiting
-            .filter(|offer| !offer.is_accepted && now.since(offer.last_offered) < FORMER_KEYS_KEPT)
+        self.waiting_offer.filter(|offer| {
+            !offer.is_accepted && now.since(offer.last_offered) < FORMER_KEYS_RETENTION
+        })
     }
 
     /// The doubts to show, apart from a freeze.
-    pub fn shown(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
-        let is_recent = |at: Timestamp| now.since(at) < FORMER_KEYS_KEPT;
+    pub fn views(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
+        let is_recent = |at: Timestamp| now.since(at) < FORMER_KEYS_RETENTION;
         let mut views = Vec::new();
         let mut show = |id, at| views.push(DoubtView { id, at });
 
@@ -69,7 +70,7 @@ impl Doubts {
         }
 
         // The peer's doubts about us.
-        match self.theirs {
+        match self.peer_doubt {
             Some((Doubt::Contested, _)) => show("doubt-we-are-contested", None),
             Some((Doubt::Rival, at)) if is_recent(at) => show("doubt-we-have-a-rival", Some(at)),
             Some((Doubt::Paused { until }, _)) => show("doubt-we-are-paused", Some(until)),

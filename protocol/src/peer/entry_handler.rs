@@ -1,7 +1,7 @@
 //! The trait that each kind of entry implements to be authorized, applied and shown in the log.
 //!
 //! [`crate::peer::log::receive`] verifies that the peer signed an entry. Whether it may send that
-//! entry is decided here, from the relationship's state and [`EntryHandler::allowed`]
+//! entry is decided here, from the relationship's state and [`EntryHandler::authorize`]
 //! (`docs/PROTOCOL.md` §9.4). An entry that is signed but not allowed stays in the log, and is not
 //! applied.
 
@@ -9,7 +9,7 @@ use allod_crypto::Zeroizing;
 
 use crate::{
     model::{codec::DecodeError, id::GrantId, time::Timestamp},
-    peer::{case::Case, incarnation, log::Verified, relationship::Relationship},
+    peer::{case::Case, incarnation, log::VerifiedEntry, relationship::Relationship},
     step::{
         command::PeerState,
         store::StoreResult,
@@ -23,15 +23,15 @@ use crate::{
 };
 
 /// Message ids of the catalogues, each with the names of its facts.
-pub type Lines = &'static [(&'static str, &'static [&'static str])];
+pub type LogMessages = &'static [(&'static str, &'static [&'static str])];
 
 /// One kind of entry.
 pub trait EntryHandler: EntryKind {
     /// The stored row that allows it: a grant, an ask, or `()`.
     type Row;
-    /// Every line that [`EntryHandler::line`] can return. A test checks that both catalogues have
-    /// them.
-    const LINES: Lines;
+    /// Every line that [`EntryHandler::log_line`] can return. A test checks that both catalogues
+    /// have them.
+    const LINES: LogMessages;
     /// Whether it still counts once the relationship is frozen or closed.
     const AFTER_END: AfterEnd;
 
@@ -41,7 +41,7 @@ pub trait EntryHandler: EntryKind {
     }
 
     /// The row that authorizes this entry from this peer, or `None` if it is not allowed.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>>;
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>>;
 
     /// Applies the entry. An error drops the whole message that brought it.
     fn apply(
@@ -53,13 +53,13 @@ pub trait EntryHandler: EntryKind {
 
     /// How the log shows it, whichever side wrote it. The default suits a kind with one line and no
     /// facts.
-    fn line(&self, _names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let (id, _facts) = Self::LINES[0];
         Ok(LogLine::new(id))
     }
 
     /// Whether it belongs to the history of this grant.
-    fn concerns(&self, _grant: GrantId) -> bool {
+    fn concerns_grant(&self, _grant: GrantId) -> bool {
         false
     }
 }
@@ -131,12 +131,12 @@ impl<T> Authorized<T> {
 }
 
 /// Decodes an entry as a `T`, and applies it if the peer is allowed to send it.
-pub(crate) fn hear<T: EntryHandler>(
+pub(crate) fn authorize_and_apply<T: EntryHandler>(
     tx: &mut Tx<'_>,
     peer: &mut Relationship,
-    entry: &mut Verified,
+    entry: &mut VerifiedEntry,
 ) -> StepResult<Verdict> {
-    let (body, extras) = match T::read(&entry.wire().bytes) {
+    let (body, extras) = match T::decode_body(&entry.body().bytes) {
         Ok(decoded) => decoded,
         Err(DecodeError::Unknown | DecodeError::Newer(_)) => return Ok(Verdict::Unreadable),
         Err(DecodeError::Malformed | DecodeError::TooLarge) => {
@@ -146,14 +146,14 @@ pub(crate) fn hear<T: EntryHandler>(
     if !state_allows(tx, peer, entry.sequence(), &body)? {
         return Ok(Verdict::OutOfPlace);
     }
-    let Some(row) = body.allowed(tx, peer)? else {
+    let Some(row) = body.authorize(tx, peer)? else {
         return Ok(Verdict::NotAllowed);
     };
 
     let authorized = Authorized {
         body,
         extras,
-        at: entry.wire().at,
+        at: entry.body().at,
         sequence: entry.sequence(),
         payload: entry.take_payload(),
     };
@@ -174,7 +174,7 @@ fn state_allows<T: EntryHandler>(
     if is_opening != (sequence == 1) {
         return Ok(false);
     }
-    if is_opening && (T::KIND == Resumed::KIND) != incarnation::is_resumed(tx, peer)? {
+    if is_opening && (T::KIND == Resumed::KIND) != incarnation::is_peer_log_resumed(tx, peer)? {
         return Ok(false);
     }
 
@@ -222,16 +222,16 @@ impl LogLine {
 }
 
 /// Looks up what an entry names, within its relationship.
-pub struct Names<'a, 'tx> {
+pub struct LogContext<'a, 'tx> {
     /// The transaction to read from.
     pub tx: &'a Tx<'tx>,
     /// The relationship whose log is shown.
     pub peer: &'a Relationship,
 }
 
-impl Names<'_, '_> {
+impl LogContext<'_, '_> {
     /// Finds a case by its wire id.
-    pub fn case<C: Case>(&self, id: C::Id) -> StoreResult<Option<C>> {
+    pub fn find_case<C: Case>(&self, id: C::Id) -> StoreResult<Option<C>> {
         C::find(self.tx, self.peer.id, id)
     }
 }

@@ -18,7 +18,7 @@ use crate::{
     step::{command::PeerState, secret::StoredKey, store::StoreResult, table::Key, tx::Tx},
     wire::{
         header::Hash,
-        session::{Offer, RESTORE_GENERATION},
+        session::{LogOffer, RESTORE_GENERATION},
     },
 };
 
@@ -31,23 +31,23 @@ pub struct Incarnation {
     /// The logs that ended, oldest first.
     pub former: Vec<FormerLog>,
     /// The first chain value of our log, kept until the other side has its first entry.
-    pub(crate) offer: Option<StoredKey>,
+    pub(crate) offered_chain: Option<StoredKey>,
     /// We were restored, and have not received the peer's new log.
-    pub(crate) waits: bool,
+    pub(crate) awaits_peer: bool,
     /// How often the other side was restored.
-    pub(crate) renewals: u64,
+    pub(crate) peer_restore_count: u64,
     /// The backup that we were restored from doubted that the peer was genuine.
     pub(crate) was_doubted: bool,
     /// The gifts that cover the records which a company gave while it waited. They are made once
     /// the peer has synced.
-    pub(crate) owed: Vec<(Selector, Purpose)>,
+    pub(crate) pending_gifts: Vec<(Selector, Purpose)>,
 }
 
 impl Coded for Incarnation {}
 
 impl Incarnation {
     /// Reads the row; none if an older program dropped the first keys without writing it.
-    pub fn of(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Self>> {
+    pub fn load(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Self>> {
         if let Some(row) = tx.get(&Key::incarnation(relationship.id))? {
             return Ok(Some(row));
         }
@@ -55,31 +55,31 @@ impl Incarnation {
             my_route: first.my_route,
             their_route: first.their_route,
             former: Vec::new(),
-            offer: None,
-            waits: false,
-            renewals: 0,
+            offered_chain: None,
+            awaits_peer: false,
+            peer_restore_count: 0,
             was_doubted: false,
-            owed: Vec::new(),
+            pending_gifts: Vec::new(),
         }))
     }
 
     /// Whether this side was restored and has not received the other's new log since.
     #[must_use]
-    pub fn waits(&self) -> bool {
-        self.waits
+    pub fn awaits_peer(&self) -> bool {
+        self.awaits_peer
     }
 
     /// The offer of our new log, until the other side has received it.
     #[must_use]
-    pub fn offer(&self, own_log: LogId) -> Option<Offer> {
-        self.offer.as_ref().map(|chain| Offer {
+    pub fn offer(&self, own_log: LogId) -> Option<LogOffer> {
+        self.offered_chain.as_ref().map(|chain| LogOffer {
             log: own_log,
             chain: *chain.bytes(),
         })
     }
 
     /// The keys under which the two sides find each other after a restore.
-    pub(crate) fn keys(&self, relationship: &Relationship) -> KeySet {
+    pub(crate) fn restore_keys(&self, relationship: &Relationship) -> KeySet {
         KeySet {
             generation: RESTORE_GENERATION,
             my_route: self.my_route,
@@ -89,9 +89,9 @@ impl Incarnation {
     }
 
     /// Replaces the chain value of our offer with random bytes, on the way into a backup.
-    pub(crate) fn blank_offer(&mut self, rng: &mut dyn CryptoRng) {
-        if self.offer.is_some() {
-            self.offer = Some(StoredKey::random(rng));
+    pub(crate) fn scramble_offer(&mut self, rng: &mut dyn CryptoRng) {
+        if self.offered_chain.is_some() {
+            self.offered_chain = Some(StoredKey::random(rng));
         }
     }
 
@@ -106,41 +106,41 @@ pub struct FormerLog {
     /// Its id.
     pub log: LogId,
     /// Whether it was our log.
-    pub sent: bool,
+    pub is_ours: bool,
     /// The sequence after that of its last entry.
-    pub next: u64,
+    pub next_sequence: u64,
     /// The hash of its last entry's header.
-    pub last: Hash,
+    pub last_hash: Hash,
 }
 
 /// Whether this side was restored and has not received the other's new log since.
-pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
-    Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
+pub(crate) fn awaits_peer(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+    Ok(Incarnation::load(tx, relationship)?.is_some_and(|row| row.awaits_peer))
 }
 
 /// The peer's route id of the pairing, which every copy of its home knows.
 pub(crate) fn their_first_route(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<RouteId> {
-    Ok(match Incarnation::of(tx, relationship)? {
+    Ok(match Incarnation::load(tx, relationship)? {
         Some(row) => row.their_route,
-        None => relationship.speaking().their_route,
+        None => relationship.hello_keys().their_route,
     })
 }
 
 /// Whether a restore keeps the peer's values from us: it has not synced since ours, or one side has
 /// paused the other.
 pub(crate) fn is_paused(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
-    let has_pause = relationship.is_paused_there() || relationship.doubts.paused_until.is_some();
+    let has_pause = relationship.is_paused_by_peer() || relationship.doubts.paused_until.is_some();
     Ok(match relationship.state {
         PeerState::Paired => has_pause,
-        PeerState::Restored => has_pause || waits(tx, relationship)?,
+        PeerState::Restored => has_pause || awaits_peer(tx, relationship)?,
         PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
     })
 }
 
 /// Stores the first routes before the first key rotation deletes them.
-pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
+pub(crate) fn store_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     if !tx.has(&Key::incarnation(relationship.id))?
-        && let Some(row) = Incarnation::of(tx, relationship)?
+        && let Some(row) = Incarnation::load(tx, relationship)?
     {
         row.save(tx, relationship.id);
     }
@@ -149,12 +149,12 @@ pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) ->
 
 /// Deletes the routes of generations below this one, except the pairing's: a restored peer knows no
 /// other.
-pub(crate) fn forget_routes(
+pub(crate) fn delete_old_routes(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     below: u32,
 ) -> StoreResult<()> {
-    let first_route = Incarnation::of(tx, relationship)?.map(|row| row.my_route);
+    let first_route = Incarnation::load(tx, relationship)?.map(|row| row.my_route);
     for key_set in &relationship.key_sets {
         if key_set.generation < below && Some(key_set.my_route) != first_route {
             tx.delete(&Key::route(key_set.my_route));
@@ -164,25 +164,28 @@ pub(crate) fn forget_routes(
 }
 
 /// The logs of a relationship that ended, oldest first.
-pub(crate) fn former(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<FormerLog>> {
+pub(crate) fn former_logs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<FormerLog>> {
     let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
     Ok(row.map(|row| row.former).unwrap_or_default())
 }
 
 /// All logs of a relationship, those that ended first: (log, `sent` or `received`).
-pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<(LogId, &'static str)>> {
+pub fn all_logs(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+) -> StoreResult<Vec<(LogId, &'static str)>> {
     let mut logs = Vec::new();
-    for ended in former(tx, relationship)? {
-        let direction = if ended.sent { "sent" } else { "received" };
+    for ended in former_logs(tx, relationship)? {
+        let direction = if ended.is_ours { "sent" } else { "received" };
         logs.push((ended.log, direction));
     }
-    logs.push((log::own(tx, relationship)?.log, "sent"));
-    logs.push((log::theirs(tx, relationship)?.log, "received"));
+    logs.push((log::load_own(tx, relationship)?.log, "sent"));
+    logs.push((log::load_peer(tx, relationship)?.log, "received"));
     Ok(logs)
 }
 
 /// Whether the other side's current log began with a restore.
-pub(crate) fn is_resumed(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+pub(crate) fn is_peer_log_resumed(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
-    Ok(row.is_some_and(|row| row.former.iter().any(|former| !former.sent)))
+    Ok(row.is_some_and(|row| row.former.iter().any(|former| !former.is_ours)))
 }

@@ -1,12 +1,12 @@
 //! Appends to our signed log, and verifies the peer's (`docs/PROTOCOL.md` §9).
 //!
 //! A log is a chain of signed headers. Appending derives the body and payload keys from the chain
-//! value, and replaces that value in the same commit. An entry becomes [`Verified`] only after its
-//! signature, hashes, order and seal are checked. If two different headers have the same log and
-//! sequence, both are kept and the relationship is frozen.
+//! value, and replaces that value in the same commit. An entry becomes [`VerifiedEntry`] only after
+//! its signature, hashes, order and seal are checked. If two different headers have the same log
+//! and sequence, both are kept and the relationship is frozen.
 
+pub mod acknowledgement;
 pub(crate) mod pruned;
-pub mod receipt;
 
 use allod_crypto::{
     ChainValue, CryptoRng, Domain, Padding, SecretKey, Zeroizing, open, seal, sha256,
@@ -31,9 +31,9 @@ use crate::{
     wire::{
         body::{Acknowledged, WireBody, entry_aad},
         extras::Extras,
-        header::{ENTRY_DOMAIN, Hash, Head, Header, SignedHead, WireEntry},
+        header::{ENTRY_DOMAIN, Hash, Header, LogHead, SignedHead, WireEntry},
         kind::{Draft, EntryKind},
-        session::Offer,
+        session::LogOffer,
     },
 };
 
@@ -43,10 +43,10 @@ pub struct OwnLog {
     /// Its id.
     pub log: LogId,
     /// The sequence of the next entry.
-    pub next: u64,
+    pub next_sequence: u64,
     /// The hash of its newest header, or zeros if it is empty.
     #[serde(deserialize_with = "crate::model::codec::array")]
-    pub last: Hash,
+    pub last_hash: Hash,
     /// The ratchet from which the next entry's keys are derived.
     chain: StoredKey,
     /// The peer has verified everything up to here, durably.
@@ -55,14 +55,14 @@ pub struct OwnLog {
 
 /// The position of a peer's log to us.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct TheirLog {
+pub struct PeerLog {
     /// Its id.
     pub log: LogId,
     /// The sequence of the next entry that we can accept.
-    pub next: u64,
+    pub next_sequence: u64,
     /// The hash of the newest header that we verified, or zeros if there is none.
     #[serde(deserialize_with = "crate::model::codec::array")]
-    pub last: Hash,
+    pub last_hash: Hash,
     /// The ratchet from which the next entry's keys are derived.
     chain: StoredKey,
     /// The newest head that we rely on. It never goes back.
@@ -77,28 +77,28 @@ pub struct TheirLog {
 
 impl OwnLog {
     /// Whether it has entries that the peer has not acknowledged.
-    pub(crate) fn is_ahead(&self) -> bool {
-        self.acknowledged + 1 < self.next
+    pub(crate) fn has_unacknowledged(&self) -> bool {
+        self.acknowledged + 1 < self.next_sequence
     }
 
     /// The sequence in this log that stands for an entry of ours. An entry of an ended log is
     /// replaced by the statement, which is the first entry.
-    pub(crate) fn sequence_of(&self, (log, sequence): (LogId, u64)) -> u64 {
+    pub(crate) fn current_sequence_of(&self, (log, sequence): (LogId, u64)) -> u64 {
         if log == self.log { sequence } else { 1 }
     }
 
     /// Whether the peer has acknowledged an entry of ours, or the statement that replaced it.
     pub(crate) fn is_acknowledged(&self, entry: (LogId, u64)) -> bool {
-        self.sequence_of(entry) <= self.acknowledged
+        self.current_sequence_of(entry) <= self.acknowledged
     }
 
     /// Replaces the chain value with random bytes, on the way into a backup.
-    pub(crate) fn blank_chain(&mut self, rng: &mut dyn CryptoRng) {
+    pub(crate) fn scramble_chain(&mut self, rng: &mut dyn CryptoRng) {
         self.chain = StoredKey::random(rng);
     }
 }
 
-impl TheirLog {
+impl PeerLog {
     /// The last contact, from which the peer's lease is counted.
     ///
     /// A clock of ours that was behind at that contact made no lease shorter, so the time of the
@@ -108,7 +108,7 @@ impl TheirLog {
     }
 
     /// Replaces the chain value with random bytes, on the way into a backup.
-    pub(crate) fn blank_chain(&mut self, rng: &mut dyn CryptoRng) {
+    pub(crate) fn scramble_chain(&mut self, rng: &mut dyn CryptoRng) {
         self.chain = StoredKey::random(rng);
     }
 }
@@ -133,7 +133,7 @@ impl KnownHead {
 }
 
 impl Coded for OwnLog {}
-impl Coded for TheirLog {}
+impl Coded for PeerLog {}
 
 /// The key of one entry's body, which is stored so that the body can be read again.
 #[derive(Debug, Serialize, Deserialize)]
@@ -143,13 +143,13 @@ impl Coded for BodyKey {}
 
 /// A peer's entry whose signature, chain, hashes and seal were verified by [`receive`].
 #[derive(Debug)]
-pub struct Verified {
+pub struct VerifiedEntry {
     sequence: u64,
-    wire: WireBody,
+    body: WireBody,
     payload: Option<Zeroizing<Vec<u8>>>,
 }
 
-impl Verified {
+impl VerifiedEntry {
     /// Its sequence in the log.
     #[must_use]
     pub fn sequence(&self) -> u64 {
@@ -158,8 +158,8 @@ impl Verified {
 
     /// Its body, not yet decoded by kind.
     #[must_use]
-    pub fn wire(&self) -> &WireBody {
-        &self.wire
+    pub fn body(&self) -> &WireBody {
+        &self.body
     }
 
     /// Its payload, if that came with it.
@@ -175,9 +175,9 @@ impl Verified {
 
 /// What became of an entry that came in.
 #[derive(Debug)]
-pub enum Received {
+pub enum EntryReceived {
     /// It is new, and was stored.
-    New(Box<Verified>),
+    New(Box<VerifiedEntry>),
     /// We already have it.
     Known,
     /// Entries before it are missing.
@@ -187,25 +187,25 @@ pub enum Received {
 }
 
 /// Makes the rows of both logs of a new relationship.
-pub fn create(
+pub fn create_both(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     own_chain: StoredKey,
     peer_chain: StoredKey,
 ) {
     let own = OwnLog {
-        log: relationship.my_log,
-        next: 1,
-        last: [0; 32],
+        log: relationship.my_first_log,
+        next_sequence: 1,
+        last_hash: [0; 32],
         chain: own_chain,
         acknowledged: 0,
     };
     tx.put(&Key::own_log(relationship.id), &own);
 
-    let peer_log = TheirLog {
-        log: relationship.their_log,
-        next: 1,
-        last: [0; 32],
+    let peer_log = PeerLog {
+        log: relationship.their_first_log,
+        next_sequence: 1,
+        last_hash: [0; 32],
         chain: peer_chain,
         size_bytes: 0,
         head: None,
@@ -216,13 +216,13 @@ pub fn create(
 }
 
 /// Begins a new log of ours, and returns its first chain value. The former log is kept unchanged.
-pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
+pub fn begin_own_log(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
     let log = LogId::random(tx.rng);
-    let chain = StoredKey::keep(&SecretKey::random(tx.rng));
+    let chain = StoredKey::from_key(&SecretKey::random(tx.rng));
     let own = OwnLog {
         log,
-        next: 1,
-        last: [0; 32],
+        next_sequence: 1,
+        last_hash: [0; 32],
         chain: chain.duplicate(),
         acknowledged: 0,
     };
@@ -231,20 +231,20 @@ pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
 }
 
 /// Starts a new log for the other side, after a restore.
-pub(crate) fn begin_theirs(
+pub(crate) fn begin_peer_log(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     log: LogId,
     chain: &[u8; 32],
 ) -> StoreResult<()> {
-    let former = theirs(tx, relationship)?;
+    let former = load_peer(tx, relationship)?;
     let last_seen = former.last_seen;
     let size_bytes = budget::carried_over_bytes(tx, relationship, former.size_bytes)?;
     let chain = StoredKey::from_bytes(chain);
-    let peer_log = TheirLog {
+    let peer_log = PeerLog {
         log,
-        next: 1,
-        last: [0; 32],
+        next_sequence: 1,
+        last_hash: [0; 32],
         chain,
         head: None,
         last_seen,
@@ -258,7 +258,7 @@ pub(crate) fn begin_theirs(
 /// Removes both logs of a relationship that was never confirmed: they hold one entry a side at
 /// most.
 pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
-    for log in [relationship.my_log, relationship.their_log] {
+    for log in [relationship.my_first_log, relationship.their_first_log] {
         let log = relationship.id.scope(log);
         for (key, _) in tx.scan_raw(&Key::entries_of(log), None, 64)? {
             tx.delete(&key);
@@ -266,28 +266,29 @@ pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
         tx.delete(&Key::entry_key(log, 1, EntryPart::Body));
     }
 
-    tx.delete(&Key::vocabulary(relationship.id));
+    tx.delete(&Key::capabilities(relationship.id));
     tx.delete(&Key::own_log(relationship.id));
     tx.delete(&Key::their_log(relationship.id));
     Ok(())
 }
 
 /// Reads the position of our log.
-pub fn own(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<OwnLog> {
-    tx.get(&Key::own_log(relationship.id))?.ok_or_else(missing)
+pub fn load_own(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<OwnLog> {
+    tx.get(&Key::own_log(relationship.id))?
+        .ok_or_else(missing_log_fault)
 }
 
 /// Reads the position of the peer's log.
-pub fn theirs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<TheirLog> {
+pub fn load_peer(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<PeerLog> {
     tx.get(&Key::their_log(relationship.id))?
-        .ok_or_else(missing)
+        .ok_or_else(missing_log_fault)
 }
 
-fn missing() -> StoreFault {
+fn missing_log_fault() -> StoreFault {
     StoreFault::damaged("a log is missing")
 }
 
-fn their_entry_missing() -> StoreFault {
+fn missing_entry_fault() -> StoreFault {
     StoreFault::damaged("an entry is missing")
 }
 
@@ -312,7 +313,7 @@ impl<'a> EntryCipher<'a> {
         chain: &StoredKey,
     ) -> (Self, StoredKey) {
         let (next_chain, body_key, payload_key) =
-            ChainValue::from_bytes(*chain.bytes()).step(log.as_bytes(), sequence);
+            ChainValue::from_bytes(*chain.bytes()).advance(log.as_bytes(), sequence);
         let cipher = Self {
             tag: &relationship.tag,
             log,
@@ -388,7 +389,7 @@ pub fn append(
     body: impl Into<Draft>,
     payload: Option<&[u8]>,
 ) -> StepResult<u64> {
-    append_with(tx, relationship, body, &Extras::default(), payload)
+    append_with_extras(tx, relationship, body, &Extras::default(), payload)
 }
 
 /// Appends an entry whose body ends with extras.
@@ -396,7 +397,7 @@ pub fn append(
 /// # Errors
 /// As [`append`]. Both also fail with [`Refusal::PeerTooOld`] if the peer has not announced that it
 /// reads such a body.
-pub fn append_with(
+pub fn append_with_extras(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     body: impl Into<Draft>,
@@ -428,40 +429,40 @@ fn append_draft(
         .into());
     }
 
-    let own = own(tx, relationship)?;
-    let peer_log = theirs(tx, relationship)?;
-    let sequence = own.next;
+    let own = load_own(tx, relationship)?;
+    let peer_log = load_peer(tx, relationship)?;
+    let sequence = own.next_sequence;
     let wire_body = WireBody {
         kind: body.kind,
         at: tx.wall(),
         acknowledged: Acknowledged {
             log: peer_log.log,
-            sequence: peer_log.next - 1,
-            hash: peer_log.last,
+            sequence: peer_log.next_sequence - 1,
+            hash: peer_log.last_hash,
         },
-        bytes: extras.behind(body.bytes),
+        bytes: extras.append_to(body.bytes),
     };
 
     let (cipher, next_chain) =
-        EntryCipher::derive(relationship, own.log, sequence, own.last, &own.chain);
+        EntryCipher::derive(relationship, own.log, sequence, own.last_hash, &own.chain);
     let sealed_body = cipher.seal_body(&wire_body, tx.rng);
     let sealed_payload = payload.map(|payload| cipher.seal_payload(payload, tx.rng));
 
     let header = Header {
         log: own.log,
         sequence,
-        previous: own.last,
+        previous: own.last_hash,
         body_hash: sha256(&[&sealed_body]),
-        body_bytes: length(&sealed_body),
+        body_bytes: length_u32(&sealed_body),
         payload_hash: None,
-        payload_bytes: sealed_payload.as_deref().map_or(0, length),
+        payload_bytes: sealed_payload.as_deref().map_or(0, length_u32),
     };
     if !header.is_within_limits() {
         return Err(Refusal::TooMuchToSay {}.into());
     }
 
     let signature = relationship.sign(tx, ENTRY_DOMAIN, &header.to_bytes());
-    keep(
+    store_entry(
         tx,
         relationship,
         &header,
@@ -478,22 +479,22 @@ fn append_draft(
     }
 
     let own = OwnLog {
-        next: sequence + 1,
-        last: header.hash(),
+        next_sequence: sequence + 1,
+        last_hash: header.hash(),
         chain: next_chain,
         ..own
     };
     tx.put(&Key::own_log(relationship.id), &own);
-    tx.touch(relationship.id);
+    tx.note_has_news(relationship.id);
     Ok(sequence)
 }
 
-fn length(bytes: &[u8]) -> u32 {
+fn length_u32(bytes: &[u8]) -> u32 {
     u32::try_from(bytes.len()).expect("entries are capped far below 4 GiB")
 }
 
 /// Stores an entry's signed header, its sealed body and the body's key.
-fn keep(
+fn store_entry(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     header: &Header,
@@ -510,7 +511,7 @@ fn keep(
     );
     tx.put(
         &Key::entry_key(log, header.sequence, EntryPart::Body),
-        &BodyKey(StoredKey::keep(body_key)),
+        &BodyKey(StoredKey::from_key(body_key)),
     );
 }
 
@@ -520,37 +521,37 @@ pub(crate) fn change_own_chain(
     relationship: &Relationship,
     chain: StoredKey,
 ) -> StoreResult<()> {
-    let own = own(tx, relationship)?;
+    let own = load_own(tx, relationship)?;
     tx.put(&Key::own_log(relationship.id), &OwnLog { chain, ..own });
     Ok(())
 }
 
 /// From the next entry on, the other side's log takes its keys from another chain.
-pub(crate) fn change_their_chain(
+pub(crate) fn change_peer_chain(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     chain: StoredKey,
 ) -> StoreResult<()> {
-    let peer_log = theirs(tx, relationship)?;
+    let peer_log = load_peer(tx, relationship)?;
     tx.put(
         &Key::their_log(relationship.id),
-        &TheirLog { chain, ..peer_log },
+        &PeerLog { chain, ..peer_log },
     );
     Ok(())
 }
 
 /// Finds the chain value of the peer's log again from the offer that began it, since no backup
 /// holds it.
-pub(crate) fn recover_their_chain(
+pub(crate) fn recover_peer_chain(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
-    offer: &Offer,
+    offer: &LogOffer,
 ) -> StoreResult<()> {
     let mut chain = ChainValue::from_bytes(offer.chain);
-    for sequence in 1..theirs(tx, relationship)?.next {
-        (chain, _, _) = chain.step(offer.log.as_bytes(), sequence);
+    for sequence in 1..load_peer(tx, relationship)?.next_sequence {
+        (chain, _, _) = chain.advance(offer.log.as_bytes(), sequence);
     }
-    change_their_chain(tx, relationship, StoredKey::from_bytes(&chain.to_bytes()))
+    change_peer_chain(tx, relationship, StoredKey::from_bytes(&chain.to_bytes()))
 }
 
 /// Drops the payload of one of our entries, so that it is never sent again.
@@ -566,45 +567,45 @@ pub fn receive(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     entry: &WireEntry,
-) -> StepResult<Received> {
+) -> StepResult<EntryReceived> {
     let header = entry
-        .verified(&relationship.their_key())
+        .verify(&relationship.their_key())
         .ok_or(Misbehaviour::Forged)?;
-    let peer_log = theirs(tx, relationship)?;
+    let peer_log = load_peer(tx, relationship)?;
     if header.log != peer_log.log {
         return Err(Misbehaviour::NotAllowed.into());
     }
 
     let log = relationship.id.scope(peer_log.log);
-    if header.sequence < peer_log.next {
-        let stored = pruned::header(tx, log, header.sequence)?;
+    if header.sequence < peer_log.next_sequence {
+        let stored = pruned::header_unless_pruned(tx, log, header.sequence)?;
         if stored.is_none_or(|stored| stored.hash() == header.hash()) {
-            return Ok(Received::Known);
+            return Ok(EntryReceived::Known);
         }
-        keep_fork_proof(tx, log, header.sequence, entry)?;
-        return Ok(Received::Fork);
+        store_fork_proof(tx, log, header.sequence, entry)?;
+        return Ok(EntryReceived::Fork);
     }
 
-    if header.sequence > peer_log.next {
-        return Ok(Received::TooEarly);
+    if header.sequence > peer_log.next_sequence {
+        return Ok(EntryReceived::TooEarly);
     }
 
-    if header.previous != peer_log.last {
+    if header.previous != peer_log.last_hash {
         // It follows a different header than the one that we verified, so its signer has two
         // histories.
-        keep_fork_proof(tx, log, header.sequence - 1, entry)?;
-        return Ok(Received::Fork);
+        store_fork_proof(tx, log, header.sequence - 1, entry)?;
+        return Ok(EntryReceived::Fork);
     }
 
     let (cipher, next_chain) = EntryCipher::derive(
         relationship,
         peer_log.log,
         header.sequence,
-        peer_log.last,
+        peer_log.last_hash,
         &peer_log.chain,
     );
     let wire = cipher.open_body(&entry.body)?;
-    let receipt = receipt::checked(tx, relationship, &peer_log, &wire.acknowledged)?;
+    let receipt = acknowledgement::check_signed(tx, relationship, &peer_log, &wire.acknowledged)?;
     let payload = if entry.payload.is_empty() {
         None
     } else {
@@ -616,7 +617,7 @@ pub fn receive(
         .as_slice()
         .try_into()
         .expect("a verified signature has 64 bytes");
-    keep(
+    store_entry(
         tx,
         relationship,
         &header,
@@ -626,46 +627,46 @@ pub fn receive(
     );
 
     let charged_bytes = budget::ROW_BYTES + entry.size_bytes() as u64;
-    let peer_log = TheirLog {
-        next: header.sequence + 1,
-        last: header.hash(),
+    let peer_log = PeerLog {
+        next_sequence: header.sequence + 1,
+        last_hash: header.hash(),
         chain: next_chain,
         receipt,
         size_bytes: peer_log.size_bytes.saturating_add(charged_bytes),
         ..peer_log
     };
     tx.put(&Key::their_log(relationship.id), &peer_log);
-    Ok(Received::New(Box::new(Verified {
+    Ok(EntryReceived::New(Box::new(VerifiedEntry {
         sequence: header.sequence,
-        wire,
+        body: wire,
         payload,
     })))
 }
 
 /// An entry of the other side that [`receive`] verified earlier.
-pub(crate) fn reread(
+pub(crate) fn reload_verified(
     tx: &Tx<'_>,
     relationship: &Relationship,
     sequence: u64,
     payload: Option<Zeroizing<Vec<u8>>>,
-) -> StepResult<Verified> {
-    let log = theirs(tx, relationship)?.log;
-    let wire = kept(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
-    Ok(Verified {
+) -> StepResult<VerifiedEntry> {
+    let log = load_peer(tx, relationship)?.log;
+    let wire = load_body(tx, relationship, log, sequence)?.ok_or_else(missing_entry_fault)?;
+    Ok(VerifiedEntry {
         sequence,
-        wire,
+        body: wire,
         payload,
     })
 }
 
 /// Verifies and opens the first entry of an offered log. Nothing is stored.
-pub(crate) fn open_first(
+pub(crate) fn open_first_entry(
     relationship: &Relationship,
-    offer: &Offer,
+    offer: &LogOffer,
     first: &WireEntry,
 ) -> Result<WireBody, Misbehaviour> {
     first
-        .verified(&relationship.their_key())
+        .verify(&relationship.their_key())
         .ok_or(Misbehaviour::Forged)?;
     let chain = StoredKey::from_bytes(&offer.chain);
     let (cipher, _) = EntryCipher::derive(relationship, offer.log, 1, [0; 32], &chain);
@@ -673,7 +674,7 @@ pub(crate) fn open_first(
 }
 
 /// Stores our signed header at this sequence together with an entry that contradicts it.
-fn keep_fork_proof(
+fn store_fork_proof(
     tx: &mut Tx<'_>,
     log: Scoped<LogId>,
     sequence: u64,
@@ -688,7 +689,7 @@ fn keep_fork_proof(
 }
 
 /// Stores our signed header at this sequence together with a head that contradicts it.
-fn keep_head_proof(
+fn store_head_fork_proof(
     tx: &mut Tx<'_>,
     log: Scoped<LogId>,
     sequence: u64,
@@ -705,7 +706,7 @@ fn keep_head_proof(
 }
 
 /// Reads the header of a stored entry.
-pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<Option<Header>> {
+pub fn load_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<Option<Header>> {
     let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else {
         return Ok(None);
     };
@@ -718,7 +719,7 @@ pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResul
 }
 
 /// Reads one of our entries as it is sent, or one of the peer's as it was received.
-pub fn wire_entry(
+pub fn load_wire_entry(
     tx: &Tx<'_>,
     log: Scoped<LogId>,
     sequence: u64,
@@ -747,7 +748,7 @@ pub fn wire_entry(
 }
 
 /// Reads a stored entry's body, and opens it with its stored key.
-pub fn kept(
+pub fn load_body(
     tx: &Tx<'_>,
     relationship: &Relationship,
     log: LogId,
@@ -755,7 +756,7 @@ pub fn kept(
 ) -> StoreResult<Option<WireBody>> {
     let damaged = || StoreFault::damaged("an entry's body does not open");
     let scoped = relationship.id.scope(log);
-    let Some(header) = kept_header(tx, scoped, sequence)? else {
+    let Some(header) = load_header(tx, scoped, sequence)? else {
         return Ok(None);
     };
 
@@ -774,13 +775,13 @@ pub fn kept(
 }
 
 /// Reads and decodes a stored entry's body, if it is of this kind.
-pub(crate) fn kept_as<T: EntryKind>(
+pub(crate) fn load_body_as<T: EntryKind>(
     tx: &Tx<'_>,
     peer: &Relationship,
     log: LogId,
     sequence: u64,
 ) -> StoreResult<Option<T>> {
-    Ok(kept(tx, peer, log, sequence)?.and_then(|wire| wire.read()))
+    Ok(load_body(tx, peer, log, sequence)?.and_then(|wire| wire.decode_as()))
 }
 
 /// Signs our log's head, which the peer may rely on until `until`.
@@ -789,22 +790,22 @@ pub(crate) fn sign_head(
     relationship: &Relationship,
     until: Timestamp,
 ) -> StoreResult<SignedHead> {
-    let own = own(tx, relationship)?;
-    let head = Head {
+    let own = load_own(tx, relationship)?;
+    let head = LogHead {
         log: own.log,
-        sequence: own.next - 1,
-        hash: own.last,
+        sequence: own.next_sequence - 1,
+        hash: own.last_hash,
         at: tx.wall(),
         until,
     };
-    Ok(head.signed_by(|domain, bytes| relationship.sign(tx, domain, bytes)))
+    Ok(head.sign_with(|domain, bytes| relationship.sign(tx, domain, bytes)))
 }
 
 /// What became of a head that came in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HeadReceived {
     /// We have all entries up to it, and rely on it.
-    Level,
+    Accepted,
     /// Entries up to it are still missing, so it is not relied on.
     Ahead,
     /// It is no newer than what we already know.
@@ -828,22 +829,22 @@ pub fn receive_head(
     signed: &SignedHead,
 ) -> StepResult<HeadReceived> {
     let head = signed
-        .verified(&relationship.their_key())
+        .verify(&relationship.their_key())
         .ok_or(Misbehaviour::Forged)?;
-    let mut peer_log = theirs(tx, relationship)?;
+    let mut peer_log = load_peer(tx, relationship)?;
     if head.log != peer_log.log {
         return Err(Misbehaviour::NotAllowed.into());
     }
-    if head.sequence >= peer_log.next {
+    if head.sequence >= peer_log.next_sequence {
         return Ok(HeadReceived::Ahead);
     }
 
     let our_hash = if head.sequence == 0 {
         [0; 32]
-    } else if head.sequence + 1 == peer_log.next {
-        peer_log.last
+    } else if head.sequence + 1 == peer_log.next_sequence {
+        peer_log.last_hash
     } else if let Some(header) =
-        pruned::header(tx, relationship.id.scope(peer_log.log), head.sequence)?
+        pruned::header_unless_pruned(tx, relationship.id.scope(peer_log.log), head.sequence)?
     {
         header.hash()
     } else {
@@ -851,7 +852,7 @@ pub fn receive_head(
     };
 
     if our_hash != head.hash {
-        keep_head_proof(
+        store_head_fork_proof(
             tx,
             relationship.id.scope(peer_log.log),
             head.sequence,
@@ -877,7 +878,7 @@ pub fn receive_head(
     };
     // Requests and answers of one session can overtake each other, so a head below what we verified
     // is only stale.
-    let is_stale = head.sequence + 1 < peer_log.next;
+    let is_stale = head.sequence + 1 < peer_log.next_sequence;
     if is_stale
         || peer_log
             .head
@@ -891,12 +892,12 @@ pub fn receive_head(
     // peer depends on it.
     peer_log.last_seen = Some(tx.wall());
     tx.put(&Key::their_log(relationship.id), &peer_log);
-    Ok(HeadReceived::Level)
+    Ok(HeadReceived::Accepted)
 }
 
 /// Records that we have just heard from the peer.
-pub fn heard(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
-    let mut peer_log = theirs(tx, relationship)?;
+pub fn mark_peer_seen(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
+    let mut peer_log = load_peer(tx, relationship)?;
     peer_log.last_seen = Some(tx.wall());
     tx.put(&Key::their_log(relationship.id), &peer_log);
     Ok(())
@@ -910,12 +911,12 @@ mod tests {
         peer::relationship::Side, step::command::PeerState,
     };
 
-    fn logs(ours: &mut Ours, id: RelationshipId) -> (OwnLog, TheirLog) {
+    fn logs(ours: &mut Ours, id: RelationshipId) -> (OwnLog, PeerLog) {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, id).unwrap();
             (
-                own(tx, &relationship).unwrap(),
-                theirs(tx, &relationship).unwrap(),
+                load_own(tx, &relationship).unwrap(),
+                load_peer(tx, &relationship).unwrap(),
             )
         })
     }
@@ -924,7 +925,7 @@ mod tests {
     fn followed(chain: &StoredKey, log: LogId, entries: std::ops::Range<u64>) -> StoredKey {
         let mut chain = ChainValue::from_bytes(*chain.bytes());
         for sequence in entries {
-            chain = chain.step(log.as_bytes(), sequence).0;
+            chain = chain.advance(log.as_bytes(), sequence).0;
         }
         StoredKey::from_bytes(&chain.to_bytes())
     }
@@ -941,14 +942,14 @@ mod tests {
         let mut entry = peer.entries(sequence..=sequence).remove(0);
         let shown = ours.sees(|tx| {
             let relationship = Relationship::load(tx, peer.ours).unwrap();
-            let (_, _, key) =
-                ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), sequence);
+            let (_, _, key) = ChainValue::from_bytes(*their.chain.bytes())
+                .advance(their.log.as_bytes(), sequence);
             let aad = entry_aad(
                 b"payload",
                 &relationship.tag,
                 their.log,
                 sequence,
-                &their.last,
+                &their.last_hash,
             );
 
             entry.payload = seal(
@@ -962,7 +963,7 @@ mod tests {
             receive(tx, &relationship, &entry)
         });
 
-        let Ok(Received::New(verified)) = shown else {
+        let Ok(EntryReceived::New(verified)) = shown else {
             panic!("the signature tells the true value: {shown:?}")
         };
         assert_eq!(verified.payload.unwrap().as_slice(), b"made up");
@@ -978,7 +979,7 @@ mod tests {
                 let start = peer.step(|tx, mut relationship| {
                     relationship.rekeyed_at = Timestamp::from_millis(0);
                     rekey::start_if_due(tx, &mut relationship).unwrap();
-                    own(tx, &relationship).unwrap().next - 1
+                    load_own(tx, &relationship).unwrap().next_sequence - 1
                 });
                 peer.says_entry(&mut ours, start);
                 peer.says_entry(&mut ours, start + 1);
@@ -992,8 +993,16 @@ mod tests {
             }
 
             let (mine_now, its_now) = logs(&mut ours, peer.ours);
-            let mine_followed = followed(&mine.chain, mine.log, mine.next..mine_now.next);
-            let its_followed = followed(&its.chain, its.log, its.next..its_now.next);
+            let mine_followed = followed(
+                &mine.chain,
+                mine.log,
+                mine.next_sequence..mine_now.next_sequence,
+            );
+            let its_followed = followed(
+                &its.chain,
+                its.log,
+                its.next_sequence..its_now.next_sequence,
+            );
             let follows = (
                 mine_now.chain == mine_followed,
                 its_now.chain == its_followed,

@@ -10,7 +10,7 @@ use crate::{
         refusal::Refusal,
     },
     step::{
-        shared::{self, Sort},
+        shared::{self, SharedKind},
         store::StoreResult,
         table::Key,
         task::Task,
@@ -45,12 +45,12 @@ impl Market {
 }
 
 #[derive(Default, Serialize, Deserialize)]
-struct Row(Vec<Market>);
+struct MarketsRow(Vec<Market>);
 
-impl Coded for Row {}
+impl Coded for MarketsRow {}
 
-impl Row {
-    fn stored(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
+impl MarketsRow {
+    fn load(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
         tx.get(&Key::meta("markets"))
     }
 
@@ -58,7 +58,7 @@ impl Row {
         let mut removed = Removed::load(tx)?;
         removed
             .0
-            .splice(..0, ours(tx)?.into_iter().map(|market| market.url));
+            .splice(..0, load_ours(tx)?.into_iter().map(|market| market.url));
         removed
             .0
             .retain(|url| self.0.iter().all(|market| market.url != *url));
@@ -68,7 +68,7 @@ impl Row {
         tx.put(&Key::meta("markets"), self);
         tx.note(Note::MarketsChanged);
         tx.note(Note::ProfileChanged);
-        SHARED.changed(tx, "");
+        SHARED.note_changed(tx, "");
         Ok(())
     }
 }
@@ -96,20 +96,20 @@ impl Removed {
 }
 
 /// A company has one list. Each shard has its own boxes there.
-pub(crate) const SHARED: Sort = Sort {
-    word: "markets",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "markets",
     rank: 50,
     ids: |tx| {
-        Ok(Row::stored(tx)?
+        Ok(MarketsRow::load(tx)?
             .map(|_| String::new())
             .into_iter()
             .collect())
     },
-    read: |tx, _| Ok(Row::stored(tx)?.map(|row| row.encode())),
+    read: |tx, _| Ok(MarketsRow::load(tx)?.map(|row| row.encode())),
     adopt: |tx, _, bytes| {
         let row = match bytes {
             Some(bytes) => shared::decode(bytes)?,
-            None => Row::default(),
+            None => MarketsRow::default(),
         };
         row.save(tx)?;
         Ok(())
@@ -117,15 +117,15 @@ pub(crate) const SHARED: Sort = Sort {
 };
 
 /// Our markets, in ascending order of address.
-pub(crate) fn ours(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
-    let Row(markets) = Row::stored(tx)?.unwrap_or_default();
+pub(crate) fn load_ours(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
+    let MarketsRow(markets) = MarketsRow::load(tx)?.unwrap_or_default();
     Ok(markets)
 }
 
 /// How a market that somebody named may be contacted: like our own if it is one, else only at a
 /// public address.
 #[must_use]
-pub fn access(ours: &[Market], url: &MarketUrl) -> MarketAccess {
+pub fn access_for(ours: &[Market], url: &MarketUrl) -> MarketAccess {
     match ours.iter().find(|market| market.url == *url) {
         Some(market) => market.access(),
         None => MarketAccess {
@@ -137,7 +137,7 @@ pub fn access(ours: &[Market], url: &MarketUrl) -> MarketAccess {
 
 /// Lists or changes our markets. The output is the list afterwards.
 #[derive(Debug)]
-pub enum Markets {
+pub enum ManageMarkets {
     /// Changes nothing.
     List,
     /// Adds a market, or replaces the one with the same address.
@@ -146,11 +146,11 @@ pub enum Markets {
     Remove(MarketUrl),
 }
 
-impl Task for Markets {
+impl Task for ManageMarkets {
     type Output = Vec<Market>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Market>> {
-        let mut markets = ours(tx)?;
+        let mut markets = load_ours(tx)?;
         match self {
             Self::List => return Ok(markets),
             Self::Add(market) => add_or_replace(&mut markets, market)?,
@@ -164,7 +164,7 @@ impl Task for Markets {
                 markets.remove(index);
             }
         }
-        Row(markets.clone()).save(tx)?;
+        MarketsRow(markets.clone()).save(tx)?;
         Ok(markets)
     }
 }

@@ -6,10 +6,10 @@
 use crate::{
     model::{id::RelationshipId, limits::SHORT_TEXT_MAX_BYTES, refusal::Refusal},
     peer::{
-        about,
-        chosen::{Chosen, normalised},
-        petname::{EVERYBODY, NOBODY, free_petname},
+        chosen_labels::{ChosenLabels, normalise_label},
+        petname::{EVERYBODY, NOBODY, find_free_petname},
         relationship::{PeerRef, Relationship},
+        subject,
     },
     step::{
         store::StoreResult,
@@ -33,26 +33,30 @@ pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
 
 /// Frees a label in a company's home by numbering the petname of a peer that only named itself so.
 /// Returns that peer.
-pub(crate) fn make_way(tx: &mut Tx<'_>, label: &str) -> StoreResult<Option<Relationship>> {
-    let label = normalised(label);
+pub(crate) fn free_label(tx: &mut Tx<'_>, label: &str) -> StoreResult<Option<Relationship>> {
+    let label = normalise_label(label);
     let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&label)))? else {
         return Ok(None);
     };
-    if !about::is_companys(tx)? || Chosen::of(tx, id)?.words().any(|chosen| chosen == label) {
+    if !subject::is_company(tx)?
+        || ChosenLabels::load_or_default(tx, id)?
+            .labels()
+            .any(|chosen| chosen == label)
+    {
         return Ok(None);
     }
 
     let mut peer = Relationship::load(tx, id)?;
-    let numbered = free_petname(tx, &label)?;
+    let numbered = find_free_petname(tx, &label)?;
     peer.set_petname(tx, &numbered);
     Ok(Some(peer))
 }
 
 /// Gives a peer a name that was typed here. That may be the name that it has already.
 pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> StepResult<()> {
-    let mut peer = Relationship::named(tx, old)?;
-    let holders = Chosen::holders(tx, new)?;
-    if about::is_companys(tx)? && !holders.is_empty() && !holders.contains(&peer.id) {
+    let mut peer = Relationship::resolve(tx, old)?;
+    let holders = ChosenLabels::peers_with_label(tx, new)?;
+    if subject::is_company(tx)? && !holders.is_empty() && !holders.contains(&peer.id) {
         return Err(Refusal::PetnameTaken {
             name: new.to_owned(),
         }
@@ -60,7 +64,7 @@ pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> StepResult<()> {
     }
 
     peer.rename(tx, new)?;
-    let mut labels = Chosen::of(tx, peer.id)?;
+    let mut labels = ChosenLabels::load_or_default(tx, peer.id)?;
     labels.name = Some(new.to_owned());
     Ok(labels.save(tx, peer.id)?)
 }
@@ -78,8 +82,8 @@ impl Task for SetAccount {
     type Output = RelationshipId;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
-        let id = to_label(tx, &self.peer, self.account.as_deref())?;
-        let mut labels = Chosen::of(tx, id)?;
+        let id = prepare_label(tx, &self.peer, self.account.as_deref())?;
+        let mut labels = ChosenLabels::load_or_default(tx, id)?;
         labels.account = self.account;
         labels.save(tx, id)?;
         Ok(id)
@@ -100,8 +104,8 @@ impl Task for SetCustomer {
     type Output = RelationshipId;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
-        let id = to_label(tx, &self.peer, self.customer.as_deref())?;
-        let mut labels = Chosen::of(tx, id)?;
+        let id = prepare_label(tx, &self.peer, self.customer.as_deref())?;
+        let mut labels = ChosenLabels::load_or_default(tx, id)?;
         labels.customer = self.customer;
         labels.save(tx, id)?;
         Ok(id)
@@ -109,16 +113,16 @@ impl Task for SetCustomer {
 }
 
 /// Finds the customer that is to get a label, and frees that label.
-fn to_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> StepResult<RelationshipId> {
-    if !about::is_companys(tx)? {
+fn prepare_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> StepResult<RelationshipId> {
+    if !subject::is_company(tx)? {
         return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
     }
 
-    let peer = Relationship::named(tx, peer)?;
+    let peer = Relationship::resolve(tx, peer)?;
     if let Some(label) = label {
         check_account(label)?;
-        if normalised(label) != peer.petname {
-            make_way(tx, label)?;
+        if normalise_label(label) != peer.petname {
+            free_label(tx, label)?;
         }
     }
     Ok(peer.id)

@@ -17,19 +17,19 @@
 //! by itself, but only after the scanner's person has, so one that is left unfinished is erased
 //! like any other.
 
-mod allowance;
 pub(crate) mod by_offer;
 pub mod code;
 pub mod counter;
-pub mod entrances;
 pub mod invitation;
+pub mod invitation_boxes;
+mod invitation_index;
 mod inviter;
+mod pairing_table;
 mod redial;
-mod roster;
+mod retries;
 mod scanner;
-mod shelf;
 mod state;
-mod tries;
+mod token_bucket;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -39,13 +39,13 @@ use std::{
 use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, Sas, SecretKey, hmac16, open, seal};
 
 use self::{
-    counter::Counter,
-    entrances::Entrances,
+    counter::CounterLimiter,
     invitation::{InvitationRow, InvitationState},
+    invitation_boxes::OpenInvitationBoxes,
+    invitation_index::InvitationIndex,
+    pairing_table::PairingTable,
     redial::Redial,
-    roster::Roster,
-    shelf::Shelf,
-    state::{Handshake, PairedRest, Pairing},
+    state::{FinishedHandshake, Handshake, Pairing},
 };
 use crate::{
     model::{
@@ -55,10 +55,10 @@ use crate::{
         time::Now,
     },
     peer::{
-        arrival::{Arrival, ByCode},
-        chosen::Chosen,
+        arrival::{Arrival, CodeArrival},
+        chosen_labels::ChosenLabels,
         naming,
-        petname::free_petname,
+        petname::find_free_petname,
         relationship::{NewRelationship, Relationship, Side},
     },
     step::{
@@ -77,40 +77,40 @@ const STEP_DEADLINE: Duration = Duration::from_secs(30);
 /// its later ones have separate budgets, so that a flood on one link blocks nobody else.
 const FIRSTS_PER_SECOND: u32 = 100;
 /// Pairings that one tick times out. Each may erase a relationship.
-const LATE_AT_ONCE: usize = 64;
+const TIMEOUTS_PER_TICK: usize = 64;
 
 /// All pairings of this run.
 #[derive(Default)]
 pub struct Pairings {
-    pairings: Roster,
-    shelf: Shelf,
-    counter: Counter,
+    pairings: PairingTable,
+    invitations: InvitationIndex,
+    counter: CounterLimiter,
     choices: by_offer::Choices,
-    entrances: Entrances,
+    entrances: OpenInvitationBoxes,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
     /// Limits the first messages of links that have sent none before.
-    firsts: Pace,
+    new_link_limiter: RateLimiter,
     /// Limits those of all other links.
-    more: Pace,
+    repeat_limiter: RateLimiter,
     /// Links over which a first message came.
-    tried: BTreeSet<Link>,
+    tried_links: BTreeSet<Link>,
     /// Declines to send for pairings that nobody confirmed in time.
-    late: Vec<(Link, PairRequest)>,
+    timeout_declines: Vec<(Link, PairRequest)>,
     /// The links of pairings that ended after showing their words, until the engine takes them.
-    compared: Vec<Link>,
+    finished_links: Vec<Link>,
     /// The further dials of scanners, until the engine takes them.
     redials: Vec<Redial>,
 }
 
 /// Allows [`FIRSTS_PER_SECOND`] events in each second.
 #[derive(Default)]
-struct Pace {
+struct RateLimiter {
     /// When the present second began, on the monotonic clock.
     window_start: Duration,
     count: u32,
 }
 
-impl Pace {
+impl RateLimiter {
     /// Counts an event, and returns whether it is within the limit.
     fn try_acquire(&mut self, running: Duration) -> bool {
         if running.saturating_sub(self.window_start) >= Duration::from_secs(1) {
@@ -158,13 +158,13 @@ fn open_profile(
     let aad = profile_aad(transcript, role);
     let plain = open(key, Domain::PairingMessage, &aad, sealed, Padding::Padme)
         .map_err(|_| Misbehaviour::Forged)?;
-    Profile::read(&plain).map_err(|_| Misbehaviour::Malformed)
+    Profile::decode_body(&plain).map_err(|_| Misbehaviour::Malformed)
 }
 
 /// The inviter's pairing as far as its stored invitation and its relationship show it.
 fn rebuild_pairing(tx: &Tx<'_>, row: &InvitationRow, peer: Option<Relationship>) -> Pairing {
     let mut pairing = Pairing::new(Role::Inviter, tx.now.running + PENDING_LIFETIME);
-    (pairing.stage, pairing.ended) = match (row.state, &peer) {
+    (pairing.stage, pairing.end_reason) = match (row.state, &peer) {
         (InvitationState::Open, _) if row.expires > tx.wall() => {
             pairing.deadline = tx.now.running + row.expires.since(tx.wall());
             (PairingStage::Open, None)
@@ -178,13 +178,13 @@ fn rebuild_pairing(tx: &Tx<'_>, row: &InvitationRow, peer: Option<Relationship>)
         (InvitationState::Used, _) => (PairingStage::Ended, Some(Refusal::InvitationUsed {})),
     };
 
-    pairing.by_offer = row.awaited.is_some();
+    pairing.by_offer = row.awaited_seller.is_some();
     pairing.account = row.account.clone();
     pairing.customer = row.customer.clone();
     pairing.markets = row.markets();
     if let Some(peer) = peer {
         pairing.relationship = Some(peer.id);
-        pairing.peer = Some(peer.petname);
+        pairing.petname = Some(peer.petname);
     }
     pairing
 }
@@ -195,7 +195,7 @@ fn create_relationship(
     tx: &mut Tx<'_>,
     pairing: &mut Pairing,
     new: NewRelationship,
-    labels: Chosen,
+    labels: ChosenLabels,
     extras: &Extras,
 ) -> StoreResult<Relationship> {
     let their_profile = new.their_profile.clone();
@@ -207,9 +207,9 @@ fn create_relationship(
     }
     relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
     relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
-    relationship.describe(their_profile, extras, tx.wall());
+    relationship.set_their_profile(their_profile, extras, tx.wall());
 
-    crate::peer::domain::plan_check(tx, &relationship)?;
+    crate::peer::domain::schedule_check(tx, &relationship)?;
     relationship.save(tx);
     Ok(relationship)
 }
@@ -226,17 +226,17 @@ fn record_arrival(
     let words = || sas.words().map(str::to_owned).to_vec();
     let arrival = Arrival {
         ask: pairing.ask.take().map(|ask| *ask),
-        by_code: pairing.code.map(|name| ByCode {
+        by_code: pairing.code.map(|name| CodeArrival {
             name,
             words: words(),
-            request: None,
+            first_ask: None,
         }),
         by_offer: pairing.by_offer.then(words),
     };
     arrival.save(tx, relationship.id);
 
     // After a direct pairing, the boxes of a code may be those of another shard.
-    let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Vendor;
+    let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Company;
     if is_company
         && !pairing.named_boxes.is_empty()
         && pairing.link.is_some_and(|link| link.is_through_market())
@@ -254,15 +254,15 @@ fn record_arrival(
 
 impl Pairings {
     /// Loads the invitations of an earlier run.
-    pub(crate) fn take_up(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        self.shelf = Shelf::load(tx)?;
-        self.entrances = Entrances::take_up(tx)?;
+    pub(crate) fn load_stored(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        self.invitations = InvitationIndex::load(tx)?;
+        self.entrances = OpenInvitationBoxes::reopen(tx)?;
         self.tick(tx)
     }
 
     /// Finds a pairing. One that began with a stored invitation is rebuilt if it is not in memory,
     /// without its words.
-    fn recall(&mut self, tx: &Tx<'_>, id: InvitationId) -> StepResult<&mut Pairing> {
+    fn get_or_load(&mut self, tx: &Tx<'_>, id: InvitationId) -> StepResult<&mut Pairing> {
         if self.pairings.get(id).is_some() {
             return Ok(self.pairings.get_mut(id).expect("it is there"));
         }
@@ -276,7 +276,7 @@ impl Pairings {
     }
 
     /// Associates a dial or a request with a pairing.
-    pub(crate) fn on_outbound(&mut self, outbound_id: OutboundId, id: InvitationId) {
+    pub(crate) fn register_outbound(&mut self, outbound_id: OutboundId, id: InvitationId) {
         self.outbound_ids.insert(outbound_id, id);
     }
 
@@ -286,30 +286,30 @@ impl Pairings {
     }
 
     /// Forgets a closed link.
-    pub fn link_down(&mut self, link: Link) {
-        self.tried.remove(&link);
+    pub fn on_link_down(&mut self, link: Link) {
+        self.tried_links.remove(&link);
         self.counter.origins.remove(&link);
     }
 
     /// Counts a first message or a `Fetch`, and returns whether it is within the rate limit.
-    fn is_in_pace(&mut self, link: Link, running: Duration) -> bool {
-        let is_new_link = self.tried.insert(link);
+    fn admit_first_message(&mut self, link: Link, running: Duration) -> bool {
+        let is_new_link = self.tried_links.insert(link);
         let limiter = if is_new_link {
-            &mut self.firsts
+            &mut self.new_link_limiter
         } else {
-            &mut self.more
+            &mut self.repeat_limiter
         };
         limiter.try_acquire(running)
     }
 
     /// Renames the peers that call themselves like one of these labels, and updates their pairings.
-    fn free_labels(&mut self, tx: &mut Tx<'_>, labels: &Chosen) -> StoreResult<()> {
-        for label in labels.words() {
-            if let Some(renamed) = naming::make_way(tx, label)?
-                && let Some(id) = self.pairings.of(renamed.id)
+    fn free_labels(&mut self, tx: &mut Tx<'_>, labels: &ChosenLabels) -> StoreResult<()> {
+        for label in labels.labels() {
+            if let Some(renamed) = naming::free_label(tx, label)?
+                && let Some(id) = self.pairings.find_by_relationship(renamed.id)
                 && let Some(pairing) = self.pairings.get_mut(id)
             {
-                pairing.peer = Some(renamed.petname);
+                pairing.petname = Some(renamed.petname);
             }
         }
         Ok(())
@@ -317,12 +317,12 @@ impl Pairings {
 
     /// Creates the pending relationship and shows the words to compare, once both sides have the
     /// same secret.
-    fn compare(
+    fn begin_comparing(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
         keys: KeySchedule,
-        paired: PairedRest,
+        paired: FinishedHandshake,
         (their_profile, extras): (Profile, Extras),
     ) -> StoreResult<()> {
         // Up to here a pairing has an account only if our own invitation named it.
@@ -330,20 +330,20 @@ impl Pairings {
             .pairings
             .get(id)
             .expect("the caller holds this pairing");
-        let labels = Chosen {
+        let labels = ChosenLabels {
             account: pairing.account.clone().map(|account| account.0),
-            name: pairing.wished_petname.clone(),
+            name: pairing.requested_petname.clone(),
             customer: pairing.customer.clone(),
         };
         self.free_labels(tx, &labels)?;
 
-        let seller_name = by_offer::petname(tx, id)?;
+        let seller_name = by_offer::seller_petname(tx, id)?;
         let preferred_name = labels
             .name
             .as_ref()
             .or(seller_name.as_ref())
             .unwrap_or(&their_profile.name);
-        let petname = free_petname(tx, preferred_name)?;
+        let petname = find_free_petname(tx, preferred_name)?;
 
         let pairing = self
             .pairings
@@ -354,7 +354,7 @@ impl Pairings {
         pairing.decline_tags = Some([decline_tag(paired.role), decline_tag(paired.role.other())]);
 
         let new = NewRelationship {
-            side: Side::of(paired.role),
+            side: Side::from_role(paired.role),
             petname: petname.clone(),
             their_profile,
             tag: paired.transcript,
@@ -364,8 +364,8 @@ impl Pairings {
             their_log: LogId::from_bytes(paired.their_bundle.log_id),
             signing: paired.signing,
             agreement: paired.agreement,
-            their_verify: paired.their_bundle.verify_key.to_bytes(),
-            their_static: paired.their_bundle.agreement,
+            their_verify_key: paired.their_bundle.verify_key.to_bytes(),
+            their_static_key: paired.their_bundle.agreement,
             keys,
         };
         let mut relationship = create_relationship(tx, pairing, new, labels, &extras)?;
@@ -373,27 +373,27 @@ impl Pairings {
 
         // Whoever printed a counter code does not know who scans it, so an account would be a lie.
         match (pairing.role, pairing.code) {
-            (Role::Scanner, Some(code)) => Arrival::note_scanned(tx, &code, relationship.id),
+            (Role::Scanner, Some(code)) => Arrival::index_scanned_code(tx, &code, relationship.id),
             (Role::Scanner, None) => pairing.account = extras.get(),
             (Role::Inviter, _) => {}
         }
 
         pairing.relationship = Some(relationship.id);
-        pairing.peer = Some(petname);
+        pairing.petname = Some(petname);
         pairing.sas = Some(paired.sas);
         pairing.deadline = tx.now.running + PENDING_LIFETIME;
         if let Some(link) = pairing.link {
             // The network closes a stranger's link after an idle minute. Comparing can take longer,
             // and a refusal must still arrive.
-            tx.effect(Effect::Protect { link });
+            tx.push_effect(Effect::Protect { link });
         }
 
-        self.go(tx, id, PairingStage::Comparing);
+        self.set_stage(tx, id, PairingStage::Comparing);
         Ok(())
     }
 
     /// Sets a pairing's stage, and answers the commands that wait for it.
-    fn go(&mut self, tx: &mut Tx<'_>, id: InvitationId, stage: PairingStage) {
+    fn set_stage(&mut self, tx: &mut Tx<'_>, id: InvitationId, stage: PairingStage) {
         let Some(pairing) = self.pairings.get_mut(id) else {
             return;
         };
@@ -404,7 +404,7 @@ impl Pairings {
             && pairing.relationship.is_some()
             && let Some(link) = pairing.link
         {
-            self.compared.push(link);
+            self.finished_links.push(link);
         }
 
         let view = pairing.view(id);
@@ -412,7 +412,7 @@ impl Pairings {
             .watchers
             .extract_if(.., |(_, known_stage)| is_over || view.stage > *known_stage);
         for (ticket, _) in satisfied {
-            tx.reply(ticket, Ok(command::AwaitPairing::output(view.clone())));
+            tx.reply(ticket, Ok(command::AwaitPairing::box_output(view.clone())));
         }
     }
 
@@ -422,10 +422,10 @@ impl Pairings {
         if let Some(pairing) = self.pairings.get_mut(id)
             && !matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired)
         {
-            pairing.ended = Some(reason);
+            pairing.end_reason = Some(reason);
             pairing.handshake = Handshake::Idle;
             pairing.deadline = tx.now.running + PENDING_LIFETIME;
-            self.go(tx, id, PairingStage::Ended);
+            self.set_stage(tx, id, PairingStage::Ended);
         }
     }
 
@@ -451,12 +451,12 @@ impl Pairings {
 
     /// Erases a relationship that the other person declined just as we became paired. Once the peer
     /// has acknowledged an entry, only a signed one can end it.
-    fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<()> {
+    fn erase_if_declined_late(&self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<()> {
         if let Some(pairing) = self.pairings.get(id)
             && pairing.stage == PairingStage::Paired
             && let Some(relationship) = pairing.relationship
             && let Some(row) = Relationship::find(tx, relationship)?
-            && row.may_stand_alone(tx)?
+            && row.may_be_one_sided(tx)?
         {
             row.erase(tx)?;
         }
@@ -464,8 +464,8 @@ impl Pairings {
     }
 
     /// Like [`Self::view`], also for an invitation that is only in the store.
-    pub(crate) fn look(&mut self, tx: &Tx<'_>, id: InvitationId) -> StepResult<PairingView> {
-        Ok(self.recall(tx, id)?.view(id))
+    pub(crate) fn load_view(&mut self, tx: &Tx<'_>, id: InvitationId) -> StepResult<PairingView> {
+        Ok(self.get_or_load(tx, id)?.view(id))
     }
 
     /// Waits until a pairing has gone past `seen`, or answers at once.
@@ -476,12 +476,12 @@ impl Pairings {
         seen: PairingStage,
         ticket: Ticket,
     ) -> StepResult<()> {
-        let pairing = self.recall(tx, id)?;
+        let pairing = self.get_or_load(tx, id)?;
         if pairing.stage > seen
             || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired)
         {
             let view = pairing.view(id);
-            tx.reply(ticket, Ok(command::AwaitPairing::output(view)));
+            tx.reply(ticket, Ok(command::AwaitPairing::box_output(view)));
         } else {
             pairing.watchers.push((ticket, seen));
         }
@@ -489,12 +489,12 @@ impl Pairings {
     }
 
     /// Records that our person confirmed the words. Returns the relationship and the link to it.
-    pub fn confirmed(
+    pub fn confirm(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
     ) -> StepResult<Option<(RelationshipId, Option<Link>)>> {
-        let pairing = self.recall(tx, id)?;
+        let pairing = self.get_or_load(tx, id)?;
         if pairing.stage != PairingStage::Comparing {
             return Ok(None);
         }
@@ -505,24 +505,24 @@ impl Pairings {
 
         // This leaves the other side time to report its own timeout.
         pairing.deadline += STEP_DEADLINE;
-        self.go(tx, id, PairingStage::Waiting);
+        self.set_stage(tx, id, PairingStage::Waiting);
         Ok(peer_and_link)
     }
 
     /// Ends a pairing because our person says that the words differ. Returns the decline to send.
-    pub fn differs(
+    pub fn decline(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
     ) -> StepResult<Option<(Link, PairRequest)>> {
-        let pairing = self.recall(tx, id)?;
+        let pairing = self.get_or_load(tx, id)?;
         if pairing.stage == PairingStage::Paired {
             // It is too late. The other side is paired or about to be, and would be left paired
             // alone.
             return Ok(None);
         }
 
-        let decline = pairing.decline();
+        let decline = pairing.decline_request();
         // Before the words are shown, this cancels the invitation.
         let reason = match pairing.stage {
             _ if pairing.code.is_some() => Refusal::CodeDeclined {},
@@ -535,53 +535,53 @@ impl Pairings {
     }
 
     /// Cancels the pairing of a pending relationship. Returns the decline to send.
-    pub fn forgotten(
+    pub fn cancel_for_relationship(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: RelationshipId,
     ) -> Option<(Link, PairRequest)> {
-        let id = self.pairings.of(relationship)?;
-        let decline = self.pairings.get(id).and_then(Pairing::decline);
+        let id = self.pairings.find_by_relationship(relationship)?;
+        let decline = self.pairings.get(id).and_then(Pairing::decline_request);
         self.end(tx, id, Refusal::PairingCancelled {});
         decline
     }
 
     /// Ends the pairing of an erased relationship.
-    pub fn erased(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
-        if let Some(id) = self.pairings.of(relationship) {
-            self.tell_late(id);
+    pub fn on_relationship_erased(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
+        if let Some(id) = self.pairings.find_by_relationship(relationship) {
+            self.queue_timeout_decline(id);
             self.end(tx, id, Refusal::PairingTimedOut {});
         }
     }
 
     /// Queues a decline, since the other person may have confirmed and be waiting for ours.
-    fn tell_late(&mut self, id: InvitationId) {
+    fn queue_timeout_decline(&mut self, id: InvitationId) {
         if let Some(pairing) = self.pairings.get(id)
-            && pairing.is_under_way()
-            && let Some(decline) = pairing.decline()
+            && pairing.is_in_progress()
+            && let Some(decline) = pairing.decline_request()
         {
-            self.late.push(decline);
+            self.timeout_declines.push(decline);
         }
     }
 
     /// Takes the declines to send for pairings that nobody confirmed in time.
-    pub(crate) fn take_late(&mut self) -> Vec<(Link, PairRequest)> {
-        std::mem::take(&mut self.late)
+    pub(crate) fn take_timeout_declines(&mut self) -> Vec<(Link, PairRequest)> {
+        std::mem::take(&mut self.timeout_declines)
     }
 
     /// Takes the links of finished pairings, which may now be unused.
-    pub(crate) fn take_compared(&mut self) -> Vec<Link> {
-        std::mem::take(&mut self.compared)
+    pub(crate) fn take_finished_links(&mut self) -> Vec<Link> {
+        std::mem::take(&mut self.finished_links)
     }
 
     /// Closes the boxes of invitations whose pairing is over, unless a session still runs through
     /// them.
-    pub(crate) fn close_boxes(
+    pub(crate) fn close_spent_boxes(
         &mut self,
         tx: &mut Tx<'_>,
         has_session: impl Fn(InvitationId) -> bool,
     ) -> StoreResult<()> {
-        let has_begun = |pairing: &Pairing| pairing.is_under_way() && pairing.attempt.is_some();
+        let has_begun = |pairing: &Pairing| pairing.is_in_progress() && pairing.attempt.is_some();
         self.entrances.close_spent(tx, |id| {
             self.pairings.get(id).is_some_and(has_begun) || has_session(id)
         })
@@ -591,25 +591,25 @@ impl Pairings {
     #[must_use]
     pub(crate) fn uses_link(&self, link: Link) -> bool {
         self.pairings
-            .over(link)
-            .any(|(_, pairing)| pairing.is_under_way())
+            .on_link(link)
+            .any(|(_, pairing)| pairing.is_in_progress())
     }
 
     /// Whether a relationship was paired over this link.
     #[must_use]
-    pub(crate) fn began_over(&self, link: Link, relationship: RelationshipId) -> bool {
+    pub(crate) fn was_paired_over(&self, link: Link, relationship: RelationshipId) -> bool {
         self.pairings
-            .over(link)
+            .on_link(link)
             .any(|(_, pairing)| pairing.relationship == Some(relationship))
     }
 
     /// Completes a pairing that both sides confirmed.
-    pub fn paired(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
-        if let Some(id) = self.pairings.of(relationship) {
+    pub fn complete(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
+        if let Some(id) = self.pairings.find_by_relationship(relationship) {
             if let Some(pairing) = self.pairings.get_mut(id) {
-                pairing.ended = None;
+                pairing.end_reason = None;
             }
-            self.go(tx, id, PairingStage::Paired);
+            self.set_stage(tx, id, PairingStage::Paired);
         }
     }
 
@@ -620,12 +620,15 @@ impl Pairings {
     }
 
     /// How long it is until [`Self::tick`] has something to do.
-    pub(crate) fn next_in(&self, now: Now) -> Option<Duration> {
+    pub(crate) fn time_until_tick(&self, now: Now) -> Option<Duration> {
         let timeout = self
             .pairings
-            .next()
+            .next_deadline()
             .map(|(deadline, _)| deadline.saturating_sub(now.running));
-        let invitation_cleanup = self.shelf.forgets_at().map(|at| at.since(now.wall));
+        let invitation_cleanup = self
+            .invitations
+            .next_deletion_at()
+            .map(|at| at.since(now.wall));
         let box_expiry = self.entrances.next_expiry().map(|at| at.since(now.wall));
         [timeout, invitation_cleanup, box_expiry]
             .into_iter()
@@ -635,14 +638,14 @@ impl Pairings {
 
     /// Times out some pairings, and forgets some old pairings and invitations.
     pub fn tick(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        for _ in 0..LATE_AT_ONCE {
-            match self.pairings.next() {
+        for _ in 0..TIMEOUTS_PER_TICK {
+            match self.pairings.next_deadline() {
                 Some((deadline, id)) if deadline <= tx.now.running => self.time_out(tx, id)?,
                 _ => break,
             }
         }
 
-        self.shelf.forget_old(tx);
+        self.invitations.delete_expired(tx);
         Ok(())
     }
 
@@ -651,18 +654,18 @@ impl Pairings {
         let pairing = self.pairings.get(id).expect("it has a deadline");
         match pairing.stage {
             PairingStage::Ended | PairingStage::Paired => self.pairings.remove(id),
-            PairingStage::Open if pairing.role == Role::Scanner => self.unanswered(tx, id),
+            PairingStage::Open if pairing.role == Role::Scanner => self.on_unanswered(tx, id),
             PairingStage::Open if pairing.attempt.is_none() => {
                 self.end(tx, id, Refusal::PairingTimedOut {})
             }
             PairingStage::Open => self.end(tx, id, Refusal::PairingFailed {}),
             PairingStage::Comparing => {
-                self.tell_late(id);
+                self.queue_timeout_decline(id);
                 self.abandon(tx, id, Refusal::PairingTimedOut {})?;
             }
             // The other side may be paired already, so the pending relationship is kept.
             PairingStage::Waiting => {
-                let peer = pairing.peer.clone().unwrap_or_default();
+                let peer = pairing.petname.clone().unwrap_or_default();
                 self.end(tx, id, Refusal::PairingUnheard { peer });
             }
         }
@@ -706,7 +709,7 @@ mod tests {
             let address = "/ip4/127.0.0.1/tcp/4001".to_owned();
             let profile = Profile {
                 name: "n".repeat(name),
-                kind: crate::step::command::NodeKind::Vendor,
+                kind: crate::step::command::NodeKind::Company,
                 addresses: vec![address; addresses],
                 mailbox: 3,
             };

@@ -4,7 +4,7 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 
 use crate::{
     model::limits::PETNAME_MAX_BYTES,
-    peer::{chosen::Chosen, home_rule},
+    peer::{chosen_labels::ChosenLabels, home_kind},
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
@@ -15,21 +15,21 @@ pub const EVERYBODY: &str = "everybody";
 pub const NOBODY: &str = "nobody";
 
 /// What a peer is called if its own name can't be used.
-const NAMELESS: &str = "peer";
+const FALLBACK_NAME: &str = "peer";
 
 /// The longest stride in the search for a free number. Peers who name themselves after the numbers
 /// that are tried would otherwise push it beyond the length of a name.
-const NUMBERS_SKIPPED_MAX: u64 = 1_024;
+const STRIDE_MAX: u64 = 1_024;
 
 /// Whether a text is a valid petname: 1 to 64 bytes of trimmed NFC, without `/`, control or
 /// invisible characters. It must not look like an id or a command-line option, or be `everybody` or
 /// `nobody`.
 #[must_use]
-pub(crate) fn is_petname(text: &str) -> bool {
+pub(crate) fn is_valid_petname(text: &str) -> bool {
     let bytes = text.as_bytes();
     let looks_like_id = bytes.len() > 2 && bytes[1] == b'-' && b"acgiklnoprstv".contains(&bytes[0]);
     let is_reserved = text.eq_ignore_ascii_case(EVERYBODY) || text.eq_ignore_ascii_case(NOBODY);
-    let is_forbidden = |c: char| c.is_control() || c == '/' || is_unseen(c);
+    let is_forbidden = |c: char| c.is_control() || c == '/' || is_invisible(c);
 
     (1..=PETNAME_MAX_BYTES).contains(&text.len())
         && text.trim() == text
@@ -42,12 +42,12 @@ pub(crate) fn is_petname(text: &str) -> bool {
 
 /// Whether a node may use this name: it must be a valid petname, also with a number appended.
 #[must_use]
-pub fn is_own_name(text: &str) -> bool {
-    is_petname(text) && is_petname(&numbered(text, 2))
+pub fn is_valid_node_name(text: &str) -> bool {
+    is_valid_petname(text) && is_valid_petname(&with_number(text, 2))
 }
 
 /// The petname of a further peer with the same name.
-fn numbered(base: &str, number: u64) -> String {
+fn with_number(base: &str, number: u64) -> String {
     // One letter and a hyphen would read as the beginning of an id.
     if base.len() == 1 && base.as_bytes()[0].is_ascii_lowercase() {
         format!("{base}{number}")
@@ -59,7 +59,7 @@ fn numbered(base: &str, number: u64) -> String {
 /// Whether a character is invisible or changes text direction, so that two different names would
 /// look alike.
 #[must_use]
-pub fn is_unseen(character: char) -> bool {
+pub fn is_invisible(character: char) -> bool {
     matches!(character,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
         | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'
@@ -70,7 +70,7 @@ pub fn is_unseen(character: char) -> bool {
 /// A self-chosen name without ticks, badges or words such as "verified", which could pass for our
 /// own judgement.
 #[must_use]
-pub fn unadorned(name: &str) -> String {
+pub fn strip_badges(name: &str) -> String {
     let without_symbols = name.replace(is_symbol, " ");
     let words: Vec<&str> = without_symbols
         .split_whitespace()
@@ -116,7 +116,7 @@ fn claims_verification(word: &str) -> bool {
 
 /// Whether a name has the form of a customer number, such as `10043`, `K-42`, `DUPONT01` or
 /// `k10043`.
-pub(crate) fn looks_like_number(name: &str) -> bool {
+pub(crate) fn looks_like_customer_number(name: &str) -> bool {
     let digits = name.chars().filter(|c| c.is_numeric()).count();
     let letters = || name.chars().filter(|c| c.is_alphabetic());
     let is_mostly_digits = digits >= 3 && letters().count() <= 2;
@@ -125,26 +125,26 @@ pub(crate) fn looks_like_number(name: &str) -> bool {
 }
 
 /// The petname that a company gives to a peer who calls itself like a customer number.
-pub(crate) fn set_apart(name: &str) -> String {
-    format!("{NAMELESS}-{name}")
+pub(crate) fn with_peer_prefix(name: &str) -> String {
+    format!("{FALLBACK_NAME}-{name}")
 }
 
 /// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for
 /// another. In a company's home it never looks like a customer number, since the customer who has
 /// that number may not have connected.
-pub(crate) fn free_petname(tx: &Tx<'_>, requested: &str) -> StoreResult<String> {
-    let is_company = home_rule::is_companys(tx)?;
-    let needs_prefix = |name: &str| is_company && looks_like_number(name);
+pub(crate) fn find_free_petname(tx: &Tx<'_>, requested: &str) -> StoreResult<String> {
+    let is_company = home_kind::is_company(tx)?;
+    let needs_prefix = |name: &str| is_company && looks_like_customer_number(name);
     let base = base_name(requested, needs_prefix);
 
     let candidate = |number| {
         let name = if number == 1 {
             base.clone()
         } else {
-            numbered(&base, number)
+            with_number(&base, number)
         };
         if needs_prefix(&name) {
-            set_apart(&name)
+            with_peer_prefix(&name)
         } else {
             name
         }
@@ -155,8 +155,8 @@ pub(crate) fn free_petname(tx: &Tx<'_>, requested: &str) -> StoreResult<String> 
 
 /// Cleans a peer's own name, and shortens it so that a number and a prefix still fit.
 fn base_name(requested: &str, needs_prefix: impl Fn(&str) -> bool) -> String {
-    let is_visible = |c: &char| !c.is_control() && !is_unseen(*c);
-    let clean: String = unadorned(requested)
+    let is_visible = |c: &char| !c.is_control() && !is_invisible(*c);
+    let clean: String = strip_badges(requested)
         .chars()
         .filter(is_visible)
         .nfc()
@@ -168,8 +168,8 @@ fn base_name(requested: &str, needs_prefix: impl Fn(&str) -> bool) -> String {
         .to_owned();
 
     let prefix_bytes = |base: &str| {
-        if needs_prefix(&numbered(base, 100)) {
-            set_apart("").len()
+        if needs_prefix(&with_number(base, 100)) {
+            with_peer_prefix("").len()
         } else {
             0
         }
@@ -179,16 +179,17 @@ fn base_name(requested: &str, needs_prefix: impl Fn(&str) -> bool) -> String {
     }
 
     // A name must also stay valid when a number is appended.
-    if is_own_name(&base) {
+    if is_valid_node_name(&base) {
         base
     } else {
-        NAMELESS.to_owned()
+        FALLBACK_NAME.to_owned()
     }
 }
 
 /// Whether a peer has this name as its petname or as a label.
 fn is_taken(tx: &Tx<'_>, name: &str) -> StoreResult<bool> {
-    Ok(tx.has(&Key::petname(tx.petname_tag(name)))? || !Chosen::holders(tx, name)?.is_empty())
+    Ok(tx.has(&Key::petname(tx.petname_tag(name)))?
+        || !ChosenLabels::peers_with_label(tx, name)?.is_empty())
 }
 
 /// Finds 1 if that is free, or else a free number that follows a taken one. Thousands may call
@@ -198,7 +199,7 @@ fn find_free_number(is_taken: impl Fn(u64) -> StoreResult<bool>) -> StoreResult<
     let mut free = 1;
     while is_taken(free)? {
         taken = free;
-        free += free.min(NUMBERS_SKIPPED_MAX);
+        free += free.min(STRIDE_MAX);
     }
 
     while taken + 1 < free {

@@ -29,13 +29,13 @@ impl Coded for Platform {}
 
 impl Platform {
     /// The platform of the running engine.
-    pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+    pub fn load(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("platform"))?.unwrap_or_default())
     }
 
     /// Stores it at each start, since a backup of one platform may be restored on the other.
-    pub(crate) fn adopt(self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        if Self::of(tx)? != self {
+    pub(crate) fn save(self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if Self::load(tx)? != self {
             tx.put(&Key::meta("platform"), &self);
         }
         Ok(())

@@ -13,14 +13,14 @@ use crate::{
 
 /// The first repetition of unacknowledged entries, in case a market lost them. Each further wait is
 /// twice as long.
-const REPEATED_AFTER: Duration = Duration::from_secs(600);
+const FIRST_REPEAT_WAIT: Duration = Duration::from_secs(600);
 /// The longest wait, so that a laptop that runs once a day renews its leases each time.
-const RENEWED_WITHIN: Duration = Duration::from_secs(12 * 3_600);
+const RENEWAL_WAIT_MAX: Duration = Duration::from_secs(12 * 3_600);
 /// The shortest wait between two renewals. A lease below two minutes needs a session.
-const RENEWED_AFTER: Duration = Duration::from_secs(60);
+const RENEWAL_WAIT_MIN: Duration = Duration::from_secs(60);
 /// The wait before entries that are not new are answered, so that two nodes that accept nothing of
 /// each other fall nearly silent.
-const REMINDED_AFTER: Duration = Duration::from_secs(3_600);
+const REMINDER_WAIT: Duration = Duration::from_secs(3_600);
 
 /// The state of the kept messages of one relationship, in both directions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,11 +31,11 @@ pub(crate) struct Postings {
     stored_at: Timestamp,
     /// When the first post with this digest was.
     changed_at: Timestamp,
-    pub(crate) owes: Owed,
+    pub(crate) pending_reply: PendingReply,
     /// When uses were last reported without a session.
     pub(crate) reported_at: Timestamp,
     /// The time in the peer's newest kept message. One that is not later is a replay.
-    pub(crate) heard_at: Timestamp,
+    pub(crate) last_received_at: Timestamp,
     /// How far that message had our log, if this is less than the peer acknowledged before. Its
     /// home was rolled back.
     pub(crate) went_back_to: Option<u64>,
@@ -47,7 +47,7 @@ impl Coded for Postings {}
 
 /// What the peer's kept messages call for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) enum Owed {
+pub(crate) enum PendingReply {
     #[default]
     Nothing,
     /// It sent entries again, so it may have missed our answer.
@@ -57,17 +57,17 @@ pub(crate) enum Owed {
 }
 
 impl Postings {
-    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
+    pub(crate) fn load_or_default(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::postings(id))?.unwrap_or_default())
     }
 
     /// Changes a relationship's row, and writes it only if that made a difference.
-    pub(crate) fn change(
+    pub(crate) fn update(
         tx: &mut Tx<'_>,
         id: RelationshipId,
         change: impl FnOnce(&mut Self),
     ) -> StoreResult<()> {
-        let before = Self::of(tx, id)?;
+        let before = Self::load_or_default(tx, id)?;
         let mut row = before.clone();
         change(&mut row);
         if row != before {
@@ -77,7 +77,7 @@ impl Postings {
     }
 
     /// Records that a market stored the post that was written at this time.
-    pub(crate) fn stored(&mut self, digest: Hash, at: Timestamp, through: u64) {
+    pub(crate) fn mark_stored(&mut self, digest: Hash, at: Timestamp, through: u64) {
         if self.digest != digest {
             self.digest = digest;
             self.changed_at = at;
@@ -87,14 +87,14 @@ impl Postings {
     }
 
     /// Forgets that a market has our last post.
-    pub(crate) fn forget_post(&mut self) {
+    pub(crate) fn mark_not_stored(&mut self) {
         self.digest = Hash::default();
         self.stored_through = 0;
     }
 
     /// The time until a post is due, or `None` if there is nothing to send. `digest` is that of the
     /// post if it would carry entries, and `lease` the shortest that it would renew.
-    pub(crate) fn due_in(
+    pub(crate) fn time_until_due(
         &self,
         now: Timestamp,
         digest: Option<Hash>,
@@ -103,16 +103,16 @@ impl Postings {
         // New entries go out at once, and those that a market has are repeated after a while.
         let entries = match digest {
             Some(digest) if digest == self.digest => {
-                Some(repetition(self.stored_at.since(self.changed_at)))
+                Some(repeat_wait(self.stored_at.since(self.changed_at)))
             }
             Some(_) => Some(Duration::ZERO),
             None => None,
         };
-        let renewal = lease.map(|lease| (lease / 2).clamp(RENEWED_AFTER, RENEWED_WITHIN));
-        let answer = match self.owes {
-            Owed::Nothing => None,
-            Owed::Reminder => Some(REMINDED_AFTER),
-            Owed::Answer => Some(Duration::ZERO),
+        let renewal = lease.map(|lease| (lease / 2).clamp(RENEWAL_WAIT_MIN, RENEWAL_WAIT_MAX));
+        let answer = match self.pending_reply {
+            PendingReply::Nothing => None,
+            PendingReply::Reminder => Some(REMINDER_WAIT),
+            PendingReply::Answer => Some(Duration::ZERO),
         };
 
         // A clock that was set back must not put the next post off.
@@ -128,6 +128,6 @@ impl Postings {
 
 /// The wait until an unanswered post is repeated, if its content was this old when it was last
 /// stored.
-pub(crate) fn repetition(age: Duration) -> Duration {
-    age.clamp(REPEATED_AFTER, RENEWED_WITHIN)
+pub(crate) fn repeat_wait(age: Duration) -> Duration {
+    age.clamp(FIRST_REPEAT_WAIT, RENEWAL_WAIT_MAX)
 }

@@ -11,13 +11,13 @@ use allod_crypto::{AgreementIdentity, Role, SigningIdentity, VerifyKey, hmac16};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::keys::{HintKeyRow, RekeyStage, ReservedKeys};
-pub use self::keys::{KeySet, Rekey};
+pub use self::keys::{KeySet, RekeyState};
 use crate::{
     model::{
         address::any_is_public,
         codec::Coded,
         id::{LogId, Pseudonym, RelationshipId, RouteId},
-        limits::{PENDING_LIFETIME, REKEY_EVERY, UNHEARD_LIFETIME},
+        limits::{CONFIRMED_PENDING_LIFETIME, PENDING_LIFETIME, REKEY_EVERY},
         market::{BoxAddress, BoxName, MarketAccess, MarketUrl},
         path::RecordPath,
         refusal::Refusal,
@@ -25,11 +25,11 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        boxes::{Boxes, FormerBox},
-        chosen::Chosen,
+        boxes::{FormerBox, RelationshipBoxes},
+        chosen_labels::ChosenLabels,
         doubts::Doubts,
-        petname::is_petname,
-        whereabouts::Whereabouts,
+        fallback_addresses::FallbackAddresses,
+        petname::is_valid_petname,
     },
     step::{
         command::PeerState,
@@ -48,7 +48,7 @@ use crate::{
 
 /// How many peers are searched for a suggestion after a mistyped name. A company has too many to
 /// search all.
-const LOOKED_THROUGH_MAX: usize = 1_000;
+const SUGGESTION_PEERS_MAX: usize = 1_000;
 
 /// Why a relationship is frozen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,7 +86,7 @@ impl Side {
 
     /// The side with this role.
     #[must_use]
-    pub fn of(role: Role) -> Self {
+    pub fn from_role(role: Role) -> Self {
         match role {
             Role::Inviter => Self::Inviter,
             Role::Scanner => Self::Scanner,
@@ -118,7 +118,7 @@ pub struct Relationship {
     /// The peer's newest profile.
     pub their_profile: Profile,
     /// The profile that we last sent.
-    pub told_profile: Option<Profile>,
+    pub announced_profile: Option<Profile>,
     /// The mailbox topic that we announce to this peer, chosen at random once.
     pub mailbox: u8,
     /// The hash of the pairing handshake, which identifies this relationship in every AAD on both
@@ -128,23 +128,23 @@ pub struct Relationship {
     /// One set, or two during a key rotation, oldest first.
     pub key_sets: Vec<KeySet>,
     /// The generation that our hellos use.
-    pub speaks: u32,
+    pub hello_generation: u32,
     /// A key rotation in progress.
-    pub rekey: Option<Rekey>,
+    pub rekey: Option<RekeyState>,
     /// When the current keys were set.
     pub rekeyed_at: Timestamp,
     /// Our log that the pairing named, to which every cell that we lend is bound. The current log
     /// is in its own row.
-    pub my_log: LogId,
+    pub my_first_log: LogId,
     /// The peer's log that the pairing named, likewise.
-    pub their_log: LogId,
+    pub their_first_log: LogId,
     signing_seed: StoredKey,
     static_seed: StoredKey,
     #[serde(deserialize_with = "crate::model::codec::array")]
-    their_verify: [u8; 32],
+    their_verify_key: [u8; 32],
     /// The peer's X25519 public key, which is its static key in session handshakes.
     #[serde(deserialize_with = "crate::model::codec::array")]
-    pub their_static: [u8; 32],
+    pub their_static_key: [u8; 32],
     pub(crate) rekey_key: StoredKey,
     pub(crate) hint_key: StoredKey,
     restore_psk: StoredKey,
@@ -160,18 +160,18 @@ pub struct Relationship {
     /// The doubts of both sides after a restore.
     pub doubts: Doubts,
     /// The peer's addresses beside those in its profile.
-    pub whereabouts: Whereabouts,
+    pub fallback_addresses: FallbackAddresses,
     /// Whether a node with the peer's keys lacked entries that the peer had signed. If a node that
     /// has those entries connects next, two nodes exist.
     pub(crate) met_older_copy: bool,
     /// The boxes of both sides.
-    pub boxes: Boxes,
+    pub boxes: RelationshipBoxes,
     /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever their
     /// profile names.
     pub(crate) is_public_only: bool,
     /// The forward key of the older of two generations. It goes together with that generation's
     /// psk.
-    pub(crate) former_forward: Option<StoredKey>,
+    pub(crate) former_forward_key: Option<StoredKey>,
     /// The seed of our live key and our boxes. No backup holds it. A row of an earlier release has
     /// none until the next contact with its peer.
     pub(crate) live_seed: Option<StoredKey>,
@@ -183,9 +183,9 @@ pub struct Relationship {
     pub(crate) listed_counter: Vec<BoxAddress>,
     pub(crate) their_former_boxes: Vec<FormerBox>,
     /// The first box of our own counter, as we last announced it.
-    pub(crate) told_counter: Option<BoxName>,
+    pub(crate) announced_counter: Option<BoxName>,
     /// The markets that have opened our box, so that its loss is noticed.
-    pub(crate) opened_at: Vec<MarketUrl>,
+    pub(crate) opened_markets: Vec<MarketUrl>,
     /// Where we still read the boxes that we had before the live seed.
     pub(crate) legacy_boxes: Vec<MarketAccess>,
 }
@@ -215,16 +215,16 @@ pub struct NewRelationship {
     /// Our static key for sessions.
     pub agreement: AgreementIdentity,
     /// The peer's Ed25519 public key.
-    pub their_verify: [u8; 32],
+    pub their_verify_key: [u8; 32],
     /// The peer's X25519 public key.
-    pub their_static: [u8; 32],
+    pub their_static_key: [u8; 32],
     /// The keys of generation 0.
     pub keys: allod_crypto::KeySchedule,
 }
 
 impl Relationship {
     /// The row of a new pairing, not yet stored.
-    pub(crate) fn pending(
+    pub(crate) fn new_pending(
         tx: &mut Tx<'_>,
         new: &NewRelationship,
         pending_until: Timestamp,
@@ -241,44 +241,44 @@ impl Relationship {
             confirmed_here: false,
             confirmed_there: false,
             their_profile: new.their_profile.clone(),
-            told_profile: None,
+            announced_profile: None,
             mailbox: mailbox % crate::wire::hint::MAILBOXES,
             tag: new.tag,
             key_sets: vec![KeySet {
                 generation: 0,
                 my_route: new.my_route,
                 their_route: new.their_route,
-                psk: StoredKey::keep(&new.keys.session_psk),
+                psk: StoredKey::from_key(&new.keys.session_psk),
             }],
-            speaks: 0,
+            hello_generation: 0,
             rekey: None,
             rekeyed_at: tx.wall(),
-            my_log: new.my_log,
-            their_log: new.their_log,
+            my_first_log: new.my_log,
+            their_first_log: new.their_log,
             signing_seed: StoredKey::from_bytes(&new.signing.to_bytes()),
             static_seed: StoredKey::from_bytes(&new.agreement.to_bytes()),
-            their_verify: new.their_verify,
-            their_static: new.their_static,
-            rekey_key: StoredKey::keep(&new.keys.rekey_key),
-            hint_key: StoredKey::keep(&new.keys.hint_key),
-            restore_psk: StoredKey::keep(&new.keys.restore_psk),
-            reserved_keys: Some(ReservedKeys::of(&new.keys)),
+            their_verify_key: new.their_verify_key,
+            their_static_key: new.their_static_key,
+            rekey_key: StoredKey::from_key(&new.keys.rekey_key),
+            hint_key: StoredKey::from_key(&new.keys.hint_key),
+            restore_psk: StoredKey::from_key(&new.keys.restore_psk),
+            reserved_keys: Some(ReservedKeys::from_schedule(&new.keys)),
             their_domain: None,
             their_terms: AcceptedTerms::default(),
-            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(tx.rng)),
+            pseudonym_key: StoredKey::from_key(&allod_crypto::SecretKey::random(tx.rng)),
             doubts: Doubts::default(),
-            whereabouts: Whereabouts::default(),
+            fallback_addresses: FallbackAddresses::default(),
             met_older_copy: false,
-            boxes: Boxes::default(),
+            boxes: RelationshipBoxes::default(),
             is_public_only: false,
-            former_forward: None,
+            former_forward_key: None,
             live_seed: Some(StoredKey::random(tx.rng)),
             their_live: None,
             their_counter: Vec::new(),
             listed_counter: Vec::new(),
             their_former_boxes: Vec::new(),
-            told_counter: None,
-            opened_at: Vec::new(),
+            announced_counter: None,
+            opened_markets: Vec::new(),
             legacy_boxes: Vec::new(),
         }
     }
@@ -287,19 +287,24 @@ impl Relationship {
     /// before we hear from it, so the row is now kept longer.
     pub(crate) fn confirm(&mut self, tx: &mut Tx<'_>, profile: Profile) {
         self.confirmed_here = true;
-        self.told_profile = Some(profile);
-        self.boxes.is_untold = false;
-        self.pending_until = tx.wall().after(UNHEARD_LIFETIME);
+        self.announced_profile = Some(profile);
+        self.boxes.needs_announcing = false;
+        self.pending_until = tx.wall().after(CONFIRMED_PENDING_LIFETIME);
         self.save(tx);
     }
 
     /// Whether it is still pending although the other person's time to confirm is over.
-    pub(crate) fn is_unheard(&self, now: Timestamp) -> bool {
+    pub(crate) fn is_confirmation_overdue(&self, now: Timestamp) -> bool {
         self.state == PeerState::Pending && self.since.after(PENDING_LIFETIME) <= now
     }
 
     /// Replaces the peer's profile and its extras.
-    pub(crate) fn describe(&mut self, mut profile: Profile, extras: &Extras, now: Timestamp) {
+    pub(crate) fn set_their_profile(
+        &mut self,
+        mut profile: Profile,
+        extras: &Extras,
+        now: Timestamp,
+    ) {
         if self.is_public_only {
             // A host name could lead anywhere.
             profile.addresses.retain(|address| {
@@ -307,13 +312,13 @@ impl Relationship {
             });
         }
         if profile.addresses != self.their_profile.addresses {
-            self.whereabouts = Whereabouts::default();
+            self.fallback_addresses = FallbackAddresses::default();
         }
 
         self.their_profile = profile;
         self.their_domain = extras
             .get::<DomainProof>()
-            .filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
+            .filter(|proof| proof.is_signed_for(&self.tag, self.side.role().other()));
         self.their_terms = extras.get().unwrap_or_default();
         let BoxList(boxes) = extras.get().unwrap_or_default();
         self.replace_their_boxes(boxes, now);
@@ -325,37 +330,37 @@ impl Relationship {
     /// Every address at which the peer may be.
     #[must_use]
     pub fn addresses(&self) -> Vec<String> {
-        self.whereabouts.all(&self.their_profile.addresses)
+        self.fallback_addresses.all(&self.their_profile.addresses)
     }
 
     /// Whether any address of the peer is known, or a box that we can use.
     #[must_use]
     pub fn can_be_dialled(&self) -> bool {
-        let has_address =
-            !self.their_profile.addresses.is_empty() || self.whereabouts != Whereabouts::default();
+        let has_address = !self.their_profile.addresses.is_empty()
+            || self.fallback_addresses != FallbackAddresses::default();
         let has_counter = self
             .listed_counter
             .iter()
             .any(|counter| self.boxes.access_to(&counter.market).is_some());
-        has_address || has_counter || self.boxes.is_shared()
+        has_address || has_counter || self.boxes.has_shared_market()
     }
 
     /// Whether the peer has met two nodes in our name, and accepts nothing new from either.
     #[must_use]
-    pub(crate) fn is_contested_there(&self) -> bool {
-        matches!(self.doubts.theirs, Some((Doubt::Contested, _)))
+    pub(crate) fn is_contested_by_peer(&self) -> bool {
+        matches!(self.doubts.peer_doubt, Some((Doubt::Contested, _)))
     }
 
     /// Whether the peer has said that it sends no values and takes no entries for now, because we
     /// were restored.
     #[must_use]
-    pub(crate) fn is_paused_there(&self) -> bool {
-        matches!(self.doubts.theirs, Some((Doubt::Paused { .. }, _)))
+    pub(crate) fn is_paused_by_peer(&self) -> bool {
+        matches!(self.doubts.peer_doubt, Some((Doubt::Paused { .. }, _)))
     }
 
     /// Whether the engine may add a notice or its list of kinds to our log. A closed relationship
     /// allows that too.
-    pub(crate) fn may_be_told(&self) -> bool {
+    pub(crate) fn may_notify(&self) -> bool {
         self.state != PeerState::Pending && self.frozen.is_none()
     }
 
@@ -363,14 +368,14 @@ impl Relationship {
     pub fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Key::relationship(self.id), self);
         if self.state == PeerState::Closed {
-            self.forget_hint_keys(tx);
+            self.delete_hint_keys(tx);
         }
     }
 
     /// Deletes both hint keys from the table that is read at each start.
-    pub(crate) fn forget_hint_keys(&self, tx: &mut Tx<'_>) {
+    pub(crate) fn delete_hint_keys(&self, tx: &mut Tx<'_>) {
         tx.delete(&Key::hint_key(self.id));
-        self.forget_former_hint_key(tx);
+        self.delete_former_hint_key(tx);
     }
 
     /// Copies the hint key to the table that is read at each start.
@@ -396,16 +401,16 @@ impl Relationship {
     }
 
     /// Deletes the older of two hint keys.
-    pub(crate) fn forget_former_hint_key(&self, tx: &mut Tx<'_>) {
+    pub(crate) fn delete_former_hint_key(&self, tx: &mut Tx<'_>) {
         tx.delete(&Key::former_hint_key(self.id));
     }
 
     /// The key for the hints that we send. The other side may not have the newest yet.
-    pub(crate) fn key_to_hint(&self, tx: &Tx<'_>) -> StoreResult<allod_crypto::SecretKey> {
+    pub(crate) fn outgoing_hint_key(&self, tx: &Tx<'_>) -> StoreResult<allod_crypto::SecretKey> {
         let uses_newest = self
             .key_sets
             .iter()
-            .all(|set| set.generation <= self.speaks);
+            .all(|set| set.generation <= self.hello_generation);
         if !uses_newest
             && let Some(former) = tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))?
         {
@@ -416,7 +421,7 @@ impl Relationship {
 
     /// A page of the hint keys of all relationships that are not closed: one each, and two while
     /// keys change.
-    pub(crate) fn hint_keys(
+    pub(crate) fn scan_hint_keys(
         tx: &Tx<'_>,
         after: Option<RelationshipId>,
         limit: usize,
@@ -458,14 +463,15 @@ impl Relationship {
     /// # Errors
     /// [`Refusal::AboutNotChosen`] in a company's home, if the name looks like a customer number
     /// and is only what a peer called itself. An older program gave out such petnames.
-    pub fn named(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
+    pub fn resolve(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
         let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(petname)))? else {
-            return Self::identified(tx, petname);
+            return Self::resolve_label_or_id(tx, petname);
         };
 
-        if super::petname::looks_like_number(petname) && super::home_rule::is_companys(tx)? {
-            let labels = Chosen::of(tx, id)?;
-            if labels.words().all(|label| label != petname) {
+        if super::petname::looks_like_customer_number(petname) && super::home_kind::is_company(tx)?
+        {
+            let labels = ChosenLabels::load_or_default(tx, id)?;
+            if labels.labels().all(|label| label != petname) {
                 let account = labels.account.unwrap_or_default();
                 return Err(Refusal::AboutNotChosen {
                     name: petname.to_owned(),
@@ -479,11 +485,11 @@ impl Relationship {
     }
 
     /// The relationships whose ids start with this text.
-    pub(crate) fn beginning_with(tx: &Tx<'_>, beginning: &str) -> StoreResult<Vec<Self>> {
-        let Some(bytes) = RelationshipId::beginning(beginning) else {
+    pub(crate) fn find_by_id_prefix(tx: &Tx<'_>, beginning: &str) -> StoreResult<Vec<Self>> {
+        let Some(bytes) = RelationshipId::parse_prefix(beginning) else {
             return Ok(Vec::new());
         };
-        let rows = tx.rows::<Self>(&Key::relationships(&bytes))?;
+        let rows = tx.scan_values::<Self>(&Key::relationships(&bytes))?;
         Ok(rows
             .into_iter()
             .filter(|row| row.id.long().starts_with(beginning))
@@ -491,8 +497,8 @@ impl Relationship {
     }
 
     /// The relationships for which our side chose this label.
-    pub(crate) fn chosen_as(tx: &Tx<'_>, label: &str) -> StoreResult<Vec<Self>> {
-        Chosen::holders(tx, label)?
+    pub(crate) fn find_by_label(tx: &Tx<'_>, label: &str) -> StoreResult<Vec<Self>> {
+        ChosenLabels::peers_with_label(tx, label)?
             .into_iter()
             .map(|id| Self::load(tx, id))
             .collect()
@@ -501,15 +507,15 @@ impl Relationship {
     /// Finds a relationship by a label that we chose, or else by the beginning of its id. A label
     /// wins even if it looks like such a beginning. A whole id is never read as a label, since a
     /// customer may have chosen their account.
-    fn identified(tx: &Tx<'_>, name: &str) -> StepResult<Self> {
-        let is_whole_id = RelationshipId::whole(name).is_some();
+    fn resolve_label_or_id(tx: &Tx<'_>, name: &str) -> StepResult<Self> {
+        let is_whole_id = RelationshipId::parse(name).is_some();
         let mut candidates = if is_whole_id {
             Vec::new()
         } else {
-            Self::chosen_as(tx, name)?
+            Self::find_by_label(tx, name)?
         };
         if candidates.is_empty() {
-            candidates = Self::beginning_with(tx, name)?;
+            candidates = Self::find_by_id_prefix(tx, name)?;
         }
 
         if candidates.len() > 1 {
@@ -524,32 +530,32 @@ impl Relationship {
 
     /// The refusal for an unknown name, with a similar petname as a suggestion.
     fn no_peer_refusal(tx: &Tx<'_>, name: &str) -> StoreResult<Refusal> {
-        let peers = Self::page(tx, None, LOOKED_THROUGH_MAX)?;
+        let peers = Self::load_page(tx, None, SUGGESTION_PEERS_MAX)?;
         let petnames = peers.iter().map(|peer| peer.petname.as_str());
         Ok(Refusal::NoPeer {
             name: name.to_owned(),
-            nearest: suggest::nearest(name, petnames).unwrap_or_default(),
+            nearest: suggest::nearest_name(name, petnames).unwrap_or_default(),
         })
     }
 
-    /// Like [`Self::named`], but refuses unless the relationship allows lending and asking.
-    pub fn paired(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
-        let relationship = Self::named(tx, petname)?;
+    /// Like [`Self::resolve`], but refuses unless the relationship allows lending and asking.
+    pub fn resolve_paired(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
+        let relationship = Self::resolve(tx, petname)?;
         let peer = petname.to_owned();
         match relationship.state {
-            PeerState::Paired if relationship.is_contested_there() => {
+            PeerState::Paired if relationship.is_contested_by_peer() => {
                 Err(Refusal::Contested { peer }.into())
             }
             PeerState::Paired => Ok(relationship),
             PeerState::Pending => Err(Refusal::PeerPending { peer }.into()),
             PeerState::Closed => Err(Refusal::PeerClosed { peer }.into()),
-            PeerState::Frozen => Err(relationship.why_frozen().into()),
+            PeerState::Frozen => Err(relationship.frozen_refusal().into()),
             PeerState::Restored => Err(Refusal::PeerRestored { peer }.into()),
         }
     }
 
     /// The relationship that a route id leads to.
-    pub(crate) fn routed(tx: &Tx<'_>, route: RouteId) -> StoreResult<Option<Self>> {
+    pub(crate) fn find_by_route(tx: &Tx<'_>, route: RouteId) -> StoreResult<Option<Self>> {
         match tx.get::<PeerRef>(&Key::route(route))? {
             Some(PeerRef(id)) => Self::find(tx, id),
             None => Ok(None),
@@ -557,7 +563,7 @@ impl Relationship {
     }
 
     /// A page of all relationships.
-    pub fn page(
+    pub fn load_page(
         tx: &Tx<'_>,
         after: Option<RelationshipId>,
         limit: usize,
@@ -569,16 +575,16 @@ impl Relationship {
 
     /// All relationships. This is a full scan, meant for listings that a person asked for and never
     /// for handling an entry.
-    pub fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        Self::page(tx, None, usize::MAX)
+    pub fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        Self::load_page(tx, None, usize::MAX)
     }
 
     /// The relationship of a name, or all of them if no name is given.
-    pub(crate) fn named_or_all(tx: &Tx<'_>, name: Option<&str>) -> StepResult<Vec<Self>> {
+    pub(crate) fn resolve_or_all(tx: &Tx<'_>, name: Option<&str>) -> StepResult<Vec<Self>> {
         Ok(if let Some(name) = name {
-            vec![Self::named(tx, name)?]
+            vec![Self::resolve(tx, name)?]
         } else {
-            Self::all(tx)?
+            Self::load_all(tx)?
         })
     }
 
@@ -587,7 +593,7 @@ impl Relationship {
     /// # Errors
     /// [`Refusal::BadPetname`] or [`Refusal::PetnameTaken`].
     pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> StepResult<()> {
-        if !is_petname(petname) {
+        if !is_valid_petname(petname) {
             return Err(Refusal::BadPetname {
                 name: petname.to_owned(),
             }
@@ -627,7 +633,7 @@ impl Relationship {
     }
 
     /// The refusal for using it while it is frozen.
-    pub(crate) fn why_frozen(&self) -> Refusal {
+    pub(crate) fn frozen_refusal(&self) -> Refusal {
         let peer = self.petname.clone();
         match self.frozen {
             Some(Freeze::WeAreOlder) => Refusal::OlderCopy { peer },
@@ -661,10 +667,10 @@ impl Relationship {
 
     /// Whether values may go to the peer.
     #[must_use]
-    pub(crate) fn gets_values(&self) -> bool {
+    pub(crate) fn may_receive_values(&self) -> bool {
         self.state == PeerState::Paired
             && self.doubts.paused_until.is_none()
-            && !self.is_contested_there()
+            && !self.is_contested_by_peer()
     }
 
     /// The keys of a generation, if they are currently valid for a session.
@@ -677,14 +683,15 @@ impl Relationship {
 
     /// The keys that our hellos use.
     #[must_use]
-    pub fn speaking(&self) -> &KeySet {
-        self.key_set(self.speaks).unwrap_or(&self.key_sets[0])
+    pub fn hello_keys(&self) -> &KeySet {
+        self.key_set(self.hello_generation)
+            .unwrap_or(&self.key_sets[0])
     }
 
     /// The forward keys with their generations, newest first.
     pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
         let newest = self.reserved_keys.as_ref().map(|keys| &keys.forward);
-        let keys = newest.into_iter().chain(&self.former_forward);
+        let keys = newest.into_iter().chain(&self.former_forward_key);
         self.key_sets
             .iter()
             .rev()
@@ -694,7 +701,7 @@ impl Relationship {
 
     /// Our signing key.
     #[must_use]
-    pub fn signing(&self) -> SigningIdentity {
+    pub fn signing_identity(&self) -> SigningIdentity {
         SigningIdentity::from_bytes(self.signing_seed.bytes())
     }
 
@@ -705,25 +712,25 @@ impl Relationship {
 
     /// Our boxes, for a profile.
     pub(crate) fn box_list(&self) -> Option<BoxList> {
-        self.boxes.list(&self.box_seed())
+        self.boxes.to_box_list(&self.box_seed())
     }
 
     /// Our static key.
     #[must_use]
-    pub fn agreement(&self) -> AgreementIdentity {
+    pub fn agreement_identity(&self) -> AgreementIdentity {
         AgreementIdentity::from_bytes(self.static_seed.bytes())
     }
 
     /// The key that verifies their signatures.
     #[must_use]
     pub fn their_key(&self) -> VerifyKey {
-        VerifyKey::from_bytes(self.their_verify)
+        VerifyKey::from_bytes(self.their_verify_key)
     }
 
     /// Our verify key, for checking our own log.
     #[must_use]
     pub fn my_key(&self) -> VerifyKey {
-        self.signing().public()
+        self.signing_identity().public()
     }
 
     /// The newest key of gossip hints.
@@ -757,7 +764,7 @@ impl Coded for PeerRef {}
 
 /// The number of thirty-day periods since the pairing, which limits how often a peer may change
 /// keys.
-pub(crate) fn terms_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {
+pub(crate) fn periods_since_pairing(tx: &Tx<'_>, relationship: &Relationship) -> u128 {
     tx.wall().since(relationship.since).as_millis() / REKEY_EVERY.as_millis()
 }
 

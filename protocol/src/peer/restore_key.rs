@@ -3,11 +3,11 @@
 //!
 //! A restore draws a key, signs each new log with it, and drops its secret half unstored. So no
 //! backup holds it, and a key that stays published vouches for no later log. Once a domain has
-//! confirmed one restore or replaced its key, a restore is not even accepted without the domain or our
-//! person, so that an old backup can't displace the company.
+//! confirmed one restore or replaced its key, a restore is not even accepted without the domain or
+//! our person, so that an old backup can't displace the company.
 //!
 //! The customer's engine stores the domain that the company had proven before. The daemon asks
-//! [`Due`] when to fetch its file, and reports with [`Looked`].
+//! [`NextKeyCheck`] when to fetch its file, and reports with [`RecordKeyCheck`].
 
 use std::{cmp::Reverse, time::Duration};
 
@@ -18,14 +18,14 @@ use crate::{
     model::{
         codec::Coded,
         id::RelationshipId,
-        limits::{FORMER_KEYS_KEPT, RESTORE_KEYS_MAX, RESTORE_LOOK_EVERY},
+        limits::{FORMER_KEYS_RETENTION, RESTORE_KEY_POLL_MAX, RESTORE_KEYS_MAX},
         time::Timestamp,
     },
     peer::{domain, relationship::Relationship, watch_event},
     step::{
         answer::RestoreCheckView,
         command::PeerState,
-        shared::{self, Sort},
+        shared::{self, SharedKind},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -33,7 +33,7 @@ use crate::{
     },
 };
 
-/// The wait after the first check. It doubles up to [`RESTORE_LOOK_EVERY`].
+/// The wait after the first check. It doubles up to [`RESTORE_KEY_POLL_MAX`].
 const FIRST_WAIT: Duration = Duration::from_secs(10);
 
 /// The public key of one restore of this company.
@@ -50,8 +50,8 @@ pub struct RestoreKey {
 impl Coded for RestoreKey {}
 
 impl RestoreKey {
-    fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        tx.rows(&Key::bucket_prefix(Table::Domains, 2))
+    fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        tx.scan_values(&Key::bucket_prefix(Table::Domains, 2))
     }
 
     /// Its id as a shared item: the key in hexadecimal.
@@ -60,17 +60,25 @@ impl RestoreKey {
     }
 
     fn save(&self, tx: &mut Tx<'_>) {
-        tx.put(&Key::bucket_prefix(Table::Domains, 2).and(&self.key), self);
+        tx.put(&Key::bucket_prefix(Table::Domains, 2).join(&self.key), self);
     }
 }
 
 /// Each shard is restored by itself, and their one file has to name the keys of all.
-pub(crate) const SHARED: Sort = Sort {
-    word: "restore",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "restore",
     rank: 31,
-    ids: |tx| Ok(RestoreKey::all(tx)?.iter().map(RestoreKey::id).collect()),
+    ids: |tx| {
+        Ok(RestoreKey::load_all(tx)?
+            .iter()
+            .map(RestoreKey::id)
+            .collect())
+    },
     read: |tx, id| {
-        let Some(mut row) = RestoreKey::all(tx)?.into_iter().find(|row| row.id() == id) else {
+        let Some(mut row) = RestoreKey::load_all(tx)?
+            .into_iter()
+            .find(|row| row.id() == id)
+        else {
             return Ok(None);
         };
         // Each shard checks the domain for itself.
@@ -89,7 +97,7 @@ pub(crate) const SHARED: Sort = Sort {
 ///
 /// The keys in the backup are dropped. Whoever made that backup chose them, and the company would
 /// publish them.
-pub(crate) fn draw(tx: &mut Tx<'_>) -> StoreResult<SigningIdentity> {
+pub(crate) fn generate(tx: &mut Tx<'_>) -> StoreResult<SigningIdentity> {
     tx.delete_all(&Key::bucket_prefix(Table::Domains, 2))?;
     let signer = SigningIdentity::random(tx.rng);
     let row = RestoreKey {
@@ -102,58 +110,58 @@ pub(crate) fn draw(tx: &mut Tx<'_>) -> StoreResult<SigningIdentity> {
 }
 
 /// The keys that our domain's file should name, newest first.
-pub fn recent(tx: &Tx<'_>) -> StoreResult<Vec<RestoreKey>> {
-    let mut keys = RestoreKey::all(tx)?;
-    keys.retain(|key| tx.wall().since(key.at) < FORMER_KEYS_KEPT);
+pub fn load_recent(tx: &Tx<'_>) -> StoreResult<Vec<RestoreKey>> {
+    let mut keys = RestoreKey::load_all(tx)?;
+    keys.retain(|key| tx.wall().since(key.at) < FORMER_KEYS_RETENTION);
     keys.sort_by_key(|key| Reverse(key.at));
     keys.truncate(RESTORE_KEYS_MAX);
     Ok(keys)
 }
 
-/// Lists the keys of [`recent`].
+/// Lists the keys of [`load_recent`].
 #[derive(Debug)]
-pub struct Recent;
+pub struct ListRecentKeys;
 
-impl Task for Recent {
+impl Task for ListRecentKeys {
     type Output = Vec<RestoreKey>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<RestoreKey>> {
-        Ok(recent(tx)?)
+        Ok(load_recent(tx)?)
     }
 }
 
-/// Notes that our domain names these keys and no others, and lists the keys of [`recent`].
+/// Notes that our domain names these keys and no others, and lists the keys of [`load_recent`].
 #[derive(Debug)]
-pub struct Seen(pub Vec<[u8; 32]>);
+pub struct MarkPublished(pub Vec<[u8; 32]>);
 
-impl Task for Seen {
+impl Task for MarkPublished {
     type Output = Vec<RestoreKey>;
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<RestoreKey>> {
         let Self(published) = self;
-        for mut row in recent(tx)? {
+        for mut row in load_recent(tx)? {
             let is_published = published.contains(&row.key);
             if row.is_published != is_published {
                 row.is_published = is_published;
                 row.save(tx);
             }
         }
-        Ok(recent(tx)?)
+        Ok(load_recent(tx)?)
     }
 }
 
 /// What may end the pause of a restored company's newest log.
 #[derive(Debug, Default, Serialize, Deserialize)]
-struct Awaited {
+struct RestoreCheckRow {
     /// The domain that it had proven before.
     domain: String,
     /// The key that signed the log.
     key: Option<[u8; 32]>,
     /// How often the file was fetched for this log.
-    looks: u8,
+    check_count: u8,
     /// When it is fetched next.
-    next: Timestamp,
+    next_check_at: Timestamp,
     /// When the pause would end by itself.
     until: Timestamp,
     /// When the domain named the key.
@@ -163,21 +171,21 @@ struct Awaited {
     /// An offer is held back until the domain names its key.
     is_offer_waiting: bool,
     /// The keys that the domain named when such an offer last waited.
-    named: Vec<[u8; 32]>,
+    published_keys: Vec<[u8; 32]>,
 }
 
-impl Coded for Awaited {}
+impl Coded for RestoreCheckRow {}
 
-impl Awaited {
-    fn all() -> Key {
+impl RestoreCheckRow {
+    fn prefix() -> Key {
         Key::bucket_prefix(Table::Domains, 3)
     }
 
     fn key(peer: RelationshipId) -> Key {
-        Self::all().and(peer.as_bytes())
+        Self::prefix().join(peer.as_bytes())
     }
 
-    fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Self>> {
+    fn load(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Self>> {
         tx.get(&Self::key(peer))
     }
 
@@ -185,7 +193,7 @@ impl Awaited {
     fn may_end_pause(&self, peer: &Relationship) -> bool {
         self.key.is_some()
             && self.confirmed.is_none()
-            && peer.may_be_told()
+            && peer.may_notify()
             && peer.doubts.paused_until.is_some()
     }
 
@@ -199,36 +207,36 @@ impl Awaited {
 /// A restored copy can prove a domain of its own and then restore again. So the domain stays the
 /// same while keys are kept of the home from before the first restore, which `follows_another`
 /// says.
-fn domain_that_counts(
+fn vouching_domain(
     tx: &Tx<'_>,
     peer: &Relationship,
     follows_another: bool,
 ) -> StoreResult<Option<String>> {
     if follows_another {
-        Ok(Awaited::of(tx, peer.id)?.map(|row| row.domain))
+        Ok(RestoreCheckRow::load(tx, peer.id)?.map(|row| row.domain))
     } else {
-        domain::proven(tx, peer)
+        domain::proven_domain(tx, peer)
     }
 }
 
 /// Whether an offer that this key has signed must wait for the peer's domain. If so, the domain's
 /// file is fetched.
-pub(crate) fn holds_back(
+pub(crate) fn hold_back_if_unpublished(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     follows_another: bool,
     key: Option<[u8; 32]>,
 ) -> StoreResult<bool> {
-    let mut row = Awaited::of(tx, peer.id)?.unwrap_or_default();
+    let mut row = RestoreCheckRow::load(tx, peer.id)?.unwrap_or_default();
     if !row.has_ever_confirmed() && !domain::has_replaced_key(tx, peer.id)? {
         return Ok(false);
     }
 
-    let Some(domain) = domain_that_counts(tx, peer, follows_another)? else {
+    let Some(domain) = vouching_domain(tx, peer, follows_another)? else {
         return Ok(false);
     };
     let Some(key) = key else { return Ok(true) };
-    if row.domain == domain && row.named.contains(&key) {
+    if row.domain == domain && row.published_keys.contains(&key) {
         return Ok(false);
     }
 
@@ -238,73 +246,76 @@ pub(crate) fn holds_back(
         // is repeated.
         if row.domain != domain {
             row.domain = domain;
-            row.named.clear();
+            row.published_keys.clear();
         }
-        tx.put(&Awaited::key(peer.id), &row);
-        watch_event::of_case(tx, peer, "restore_signed", row.domain);
+        tx.put(&RestoreCheckRow::key(peer.id), &row);
+        watch_event::emit_for_case(tx, peer, "restore_signed", row.domain);
     }
     Ok(true)
 }
 
 /// Settles which domain may vouch for the new log of a peer, and which key it has to name. Call it
 /// before any entry of that log is applied.
-pub(crate) fn expect(
+pub(crate) fn begin_check(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     follows_another: bool,
     key: Option<[u8; 32]>,
 ) -> StoreResult<()> {
-    let former = Awaited::of(tx, peer.id)?;
-    let Some(domain) = domain_that_counts(tx, peer, follows_another)? else {
+    let former = RestoreCheckRow::load(tx, peer.id)?;
+    let Some(domain) = vouching_domain(tx, peer, follows_another)? else {
         if former.is_some() {
-            tx.delete(&Awaited::key(peer.id));
+            tx.delete(&RestoreCheckRow::key(peer.id));
         }
         return Ok(());
     };
 
-    let was_confirmed = former.as_ref().is_some_and(Awaited::has_ever_confirmed);
+    let was_confirmed = former
+        .as_ref()
+        .is_some_and(RestoreCheckRow::has_ever_confirmed);
     let named = match former {
-        Some(row) if row.domain == domain => row.named,
+        Some(row) if row.domain == domain => row.published_keys,
         _ => Vec::new(),
     };
-    let row = Awaited {
+    let row = RestoreCheckRow {
         domain,
         key,
-        looks: 0,
-        next: tx.wall(),
+        check_count: 0,
+        next_check_at: tx.wall(),
         until: peer.doubts.paused_until.unwrap_or_default(),
         confirmed: None,
         was_confirmed,
         is_offer_waiting: false,
-        named,
+        published_keys: named,
     };
 
-    tx.put(&Awaited::key(peer.id), &row);
+    tx.put(&RestoreCheckRow::key(peer.id), &row);
     if row.may_end_pause(peer) {
-        watch_event::of_case(tx, peer, "restore_signed", row.domain);
+        watch_event::emit_for_case(tx, peer, "restore_signed", row.domain);
     }
     Ok(())
 }
 
 /// Whether the peer's present log was accepted because its domain named its key. A rival whose key
 /// is not named does not contest it.
-pub(crate) fn was_named_ahead(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    Ok(Awaited::of(tx, peer)?
-        .is_some_and(|row| row.key.is_some_and(|key| row.named.contains(&key))))
+pub(crate) fn was_published_in_advance(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    Ok(RestoreCheckRow::load(tx, peer)?
+        .is_some_and(|row| row.key.is_some_and(|key| row.published_keys.contains(&key))))
 }
 
 /// Whether a domain ended a pause that would still be running.
-pub(crate) fn ended_early(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    Ok(Awaited::of(tx, peer)?.is_some_and(|row| row.confirmed.is_some() && tx.wall() < row.until))
+pub(crate) fn was_pause_ended_early(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    Ok(RestoreCheckRow::load(tx, peer)?
+        .is_some_and(|row| row.confirmed.is_some() && tx.wall() < row.until))
 }
 
 /// The domain that can confirm a peer's paused or waiting restore, or that has lately confirmed
 /// one.
 pub(crate) fn view(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<RestoreCheckView>> {
-    let Some(row) = Awaited::of(tx, peer.id)? else {
+    let Some(row) = RestoreCheckRow::load(tx, peer.id)? else {
         return Ok(None);
     };
-    if !peer.may_be_told() || peer.state == PeerState::Closed {
+    if !peer.may_notify() || peer.state == PeerState::Closed {
         return Ok(None);
     }
 
@@ -312,7 +323,7 @@ pub(crate) fn view(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Resto
         || peer.doubts.offer_awaiting_approval(tx.wall()).is_some();
     let confirmed = match row.confirmed {
         _ if is_awaited => None,
-        Some(at) if tx.wall().since(at) < FORMER_KEYS_KEPT => Some(at),
+        Some(at) if tx.wall().since(at) < FORMER_KEYS_RETENTION => Some(at),
         _ => return Ok(None),
     };
     Ok(Some(RestoreCheckView {
@@ -323,12 +334,12 @@ pub(crate) fn view(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Resto
 
 /// Drops the rows of a relationship that is erased.
 pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
-    tx.delete(&Awaited::key(peer));
+    tx.delete(&RestoreCheckRow::key(peer));
 }
 
 /// One check of the keys of restores in a domain's file.
 #[derive(Clone, Debug)]
-pub struct Look {
+pub struct KeyCheck {
     /// The peer that was restored.
     pub peer: RelationshipId,
     /// The domain whose file is to be fetched.
@@ -339,25 +350,25 @@ pub struct Look {
 
 /// Finds the check that is due first.
 #[derive(Debug)]
-pub struct Due;
+pub struct NextKeyCheck;
 
-impl Task for Due {
-    type Output = Option<Look>;
+impl Task for NextKeyCheck {
+    type Output = Option<KeyCheck>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Look>> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<KeyCheck>> {
         let mut checks = Vec::new();
-        for (key, row) in tx.scan_all::<Awaited>(&Awaited::all())? {
+        for (key, row) in tx.scan_all::<RestoreCheckRow>(&RestoreCheckRow::prefix())? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
             if !row.may_end_pause(&peer) && !row.is_offer_waiting {
                 continue;
             }
 
-            let mut wait = row.next.since(tx.wall());
-            if wait > RESTORE_LOOK_EVERY {
+            let mut wait = row.next_check_at.since(tx.wall());
+            if wait > RESTORE_KEY_POLL_MAX {
                 // The clock went back, which must not delay the check.
                 wait = Duration::ZERO;
             }
-            checks.push(Look {
+            checks.push(KeyCheck {
                 peer: peer.id,
                 domain: row.domain,
                 wait,
@@ -369,28 +380,29 @@ impl Task for Due {
 
 /// Stores what the file named, and schedules the next check.
 #[derive(Debug)]
-pub struct Looked {
+pub struct RecordKeyCheck {
     /// The check that was made.
-    pub look: Look,
+    pub check: KeyCheck,
     /// The keys of restores in the file. Only the first [`RESTORE_KEYS_MAX`] count.
-    pub named: Vec<[u8; 32]>,
+    pub published_keys: Vec<[u8; 32]>,
 }
 
-impl Task for Looked {
+impl Task for RecordKeyCheck {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self {
-            look: check,
-            mut named,
+            check,
+            published_keys: mut named,
         } = self;
         named.truncate(RESTORE_KEYS_MAX);
         let Some(mut peer) = Relationship::find(tx, check.peer)? else {
             return Ok(());
         };
         // Another copy may have taken the peer's place while the file was fetched.
-        let Some(mut row) = Awaited::of(tx, peer.id)?.filter(|row| row.domain == check.domain)
+        let Some(mut row) =
+            RestoreCheckRow::load(tx, peer.id)?.filter(|row| row.domain == check.domain)
         else {
             return Ok(());
         };
@@ -407,19 +419,19 @@ impl Task for Looked {
         if std::mem::take(&mut row.is_offer_waiting) {
             if named.iter().any(|key| Some(*key) != row.key) {
                 // The offer is judged again when it is repeated.
-                tx.touch(peer.id);
+                tx.note_has_news(peer.id);
             }
-            row.named = named;
+            row.published_keys = named;
         }
 
         // The time is random, so that the customers of one company don't all ask at once.
         let [random] = tx.random_bytes();
-        let jitter = RESTORE_LOOK_EVERY * u32::from(random) / 512;
-        let longest = RESTORE_LOOK_EVERY / 2 + jitter;
-        let backoff = FIRST_WAIT * (1 << row.looks.min(8));
-        row.next = now.after(backoff.min(longest));
-        row.looks = row.looks.saturating_add(1);
-        tx.put(&Awaited::key(peer.id), &row);
+        let jitter = RESTORE_KEY_POLL_MAX * u32::from(random) / 512;
+        let longest = RESTORE_KEY_POLL_MAX / 2 + jitter;
+        let backoff = FIRST_WAIT * (1 << row.check_count.min(8));
+        row.next_check_at = now.after(backoff.min(longest));
+        row.check_count = row.check_count.saturating_add(1);
+        tx.put(&RestoreCheckRow::key(peer.id), &row);
         Ok(())
     }
 }

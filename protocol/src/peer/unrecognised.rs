@@ -14,14 +14,14 @@ use crate::{
 /// A company has repeatedly said that it does not know us. The row stays until the company proves
 /// that it has the keys.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Denied {
+pub(crate) struct UnrecognisedRow {
     pub(crate) since: Timestamp,
 }
 
-impl Coded for Denied {}
+impl Coded for UnrecognisedRow {}
 
-impl Denied {
-    pub(crate) fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Self>> {
-        tx.get(&Key::denied(peer))
+impl UnrecognisedRow {
+    pub(crate) fn load(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Self>> {
+        tx.get(&Key::unrecognised(peer))
     }
 }

@@ -22,14 +22,14 @@ pub(crate) struct Unreviewed {
     /// The mirror's database is left alone, since the home that made the backup may still be
     /// filling it.
     pub(crate) mirror: bool,
-    pub(crate) giving: Giving,
+    pub(crate) sharing: SharingReview,
     /// When the backup was restored.
     pub(crate) at: Option<Timestamp>,
 }
 
 /// Whether what the company gives and lends goes on without a command for each customer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Giving {
+pub(crate) enum SharingReview {
     /// This is no company, or an older program has restored it.
     #[default]
     ByHand,
@@ -40,7 +40,7 @@ pub(crate) enum Giving {
 impl Coded for Unreviewed {}
 
 impl Unreviewed {
-    pub(crate) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+    pub(crate) fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("unreviewed"))?.unwrap_or_default())
     }
 
@@ -49,7 +49,7 @@ impl Unreviewed {
     }
 
     /// Whether this API key, login or counter code is off until it is reviewed.
-    pub(crate) fn has(&self, id: impl Into<[u8; 16]>) -> bool {
+    pub(crate) fn contains(&self, id: impl Into<[u8; 16]>) -> bool {
         self.ids.contains(&id.into())
     }
 }

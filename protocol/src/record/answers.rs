@@ -2,13 +2,13 @@
 //!
 //! The node computes answers, and the engine sees a value only in the step that discloses it. They
 //! are not records, so nothing that writes, removes, imports, searches or exports records reaches
-//! them. Lending reads them through [`super::present`] and [`super::at_version`]. An answer's
+//! them. Lending reads them through [`super::present`] and [`super::value_at_version`]. An answer's
 //! version is its position in the list, which only grows: by seven small entries a month at most,
 //! unless the clock is set back and forth.
 
 use serde::{Deserialize, Serialize};
 
-use super::Present;
+use super::VersionedValue;
 use crate::{
     model::{
         answer::{Month, MonthlyAnswers},
@@ -19,7 +19,7 @@ use crate::{
         time::Timestamp,
         value::{Scalar, Value},
     },
-    peer::about::is_companys,
+    peer::subject::is_company,
     step::{
         store::StoreResult,
         table::Key,
@@ -47,7 +47,7 @@ impl FixedAnswer {
     /// Whether this is that answer in that month. A change of time zone moves a month's end, which
     /// is not compared.
     #[must_use]
-    pub fn is(&self, answer: ComputedAnswer, month: Month) -> bool {
+    pub fn is_for(&self, answer: ComputedAnswer, month: Month) -> bool {
         self.answer == answer && self.month.year == month.year && self.month.month == month.month
     }
 }
@@ -57,39 +57,39 @@ struct AnswersRow(Vec<FixedAnswer>);
 
 impl Coded for AnswersRow {}
 
-fn all(tx: &Tx<'_>) -> StoreResult<Vec<FixedAnswer>> {
+fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<FixedAnswer>> {
     let AnswersRow(answers) = tx.get(&Key::meta(ROW))?.unwrap_or_default();
     Ok(answers)
 }
 
 /// Lists every answer that was disclosed, oldest first.
 #[derive(Debug)]
-pub struct List;
+pub struct ListFixedAnswers;
 
-impl Task for List {
+impl Task for ListFixedAnswers {
     type Output = Vec<FixedAnswer>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        Ok(all(tx)?)
+        Ok(load_all(tx)?)
     }
 }
 
 /// Fixes answers that are about to be disclosed without a grant. Returns the values that may be
 /// disclosed.
 #[derive(Debug)]
-pub struct Fix(pub MonthlyAnswers);
+pub struct FixAnswers(pub MonthlyAnswers);
 
-impl Task for Fix {
+impl Task for FixAnswers {
     type Output = Vec<(ComputedAnswer, Scalar)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        fix(tx, self.0)
+        fix_for_month(tx, self.0)
     }
 }
 
 /// Makes these the answers that are lent from now on. One that was already disclosed in that month
 /// keeps its value.
-pub(crate) fn fix(
+pub(crate) fn fix_for_month(
     tx: &mut Tx<'_>,
     computed: MonthlyAnswers,
 ) -> StepResult<Vec<(ComputedAnswer, Scalar)>> {
@@ -97,19 +97,19 @@ pub(crate) fn fix(
     if values.is_empty() {
         return Ok(values);
     }
-    if is_companys(tx)? {
+    if is_company(tx)? {
         return Err(Refusal::AnswersOfPersons {}.into());
     }
 
-    let mut fixed = all(tx)?;
+    let mut fixed = load_all(tx)?;
     let count_before = fixed.len();
     for (answer, value) in &mut values {
-        if let Some(first) = fixed.iter().find(|earlier| earlier.is(*answer, month)) {
+        if let Some(first) = fixed.iter().find(|earlier| earlier.is_for(*answer, month)) {
             value.clone_from(&first.value);
         }
 
         let latest = fixed.iter().rfind(|earlier| earlier.answer == *answer);
-        if !latest.is_some_and(|latest| latest.is(*answer, month)) {
+        if !latest.is_some_and(|latest| latest.is_for(*answer, month)) {
             fixed.push(FixedAnswer {
                 answer: *answer,
                 month,
@@ -127,18 +127,18 @@ pub(crate) fn fix(
 
 /// The newest value of an answer among those that `is_wanted` accepts, which gets each with its
 /// version.
-pub(crate) fn newest(
+pub(crate) fn find_newest(
     tx: &Tx<'_>,
     answer: ComputedAnswer,
     matches: impl Fn(&FixedAnswer, u64) -> bool,
-) -> StoreResult<Option<Present>> {
-    let found = all(tx)?
+) -> StoreResult<Option<VersionedValue>> {
+    let found = load_all(tx)?
         .into_iter()
         .zip(1..)
         .filter(|(fixed, version)| fixed.answer == answer && matches(fixed, *version));
     // A holder sees the time of lending. An earlier one would show that somebody else had the
     // answer before.
-    Ok(found.last().map(|(fixed, version)| Present {
+    Ok(found.last().map(|(fixed, version)| VersionedValue {
         value: Value::Scalar(fixed.value),
         version,
         at: Timestamp::default(),
@@ -147,17 +147,19 @@ pub(crate) fn newest(
 
 /// Whether what was lent at this time is still the answer: its month is not over, and no other
 /// value was disclosed since.
-pub(crate) fn holds_since(
+pub(crate) fn is_unchanged_since(
     tx: &Tx<'_>,
     answer: ComputedAnswer,
     lent_at: Timestamp,
 ) -> StoreResult<bool> {
-    let newest = all(tx)?.into_iter().rfind(|fixed| fixed.answer == answer);
+    let newest = load_all(tx)?
+        .into_iter()
+        .rfind(|fixed| fixed.answer == answer);
     Ok(newest.is_some_and(|fixed| fixed.at <= lent_at && tx.wall() < fixed.month.ends))
 }
 
 /// Refuses to write a record that would look like a computed answer.
-pub(crate) fn refuse_writing(kind: &Kind) -> Result<(), Refusal> {
+pub(crate) fn reject_computed_kind(kind: &Kind) -> Result<(), Refusal> {
     if kind.is_computed() {
         Err(Refusal::AnswersAreComputed {})
     } else {

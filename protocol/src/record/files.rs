@@ -30,7 +30,7 @@ pub const PART_BYTES: usize = 128 * 1024;
 
 /// What is known of a file without reading it.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct File {
+pub struct FileInfo {
     /// Its SHA-256 in lower-case hexadecimal.
     pub fingerprint: String,
     /// The name that it had when it was imported.
@@ -39,10 +39,10 @@ pub struct File {
     pub size_bytes: u64,
 }
 
-impl File {
+impl FileInfo {
     /// The number of its parts. An empty file has one.
     #[must_use]
-    pub fn parts(&self) -> u32 {
+    pub fn part_count(&self) -> u32 {
         u32::try_from(self.size_bytes.div_ceil(PART_BYTES as u64))
             .unwrap_or(u32::MAX)
             .max(1)
@@ -50,34 +50,34 @@ impl File {
 }
 
 #[derive(Serialize, Deserialize)]
-struct Head {
-    file: File,
+struct FileHeader {
+    file: FileInfo,
     key: StoredKey,
     /// How many parts are written.
-    parts: u32,
+    written_parts: u32,
 }
 
-impl Coded for Head {}
+impl Coded for FileHeader {}
 
 /// The file with this fingerprint, if all of it is stored.
-pub fn find(tx: &Tx<'_>, fingerprint: &str) -> StoreResult<Option<File>> {
-    let header = tx.get::<Head>(&Key::file(tx.file_tag(fingerprint)))?;
+pub fn find(tx: &Tx<'_>, fingerprint: &str) -> StoreResult<Option<FileInfo>> {
+    let header = tx.get::<FileHeader>(&Key::file(tx.file_tag(fingerprint)))?;
     Ok(header
-        .filter(|header| header.parts == header.file.parts())
+        .filter(|header| header.written_parts == header.file.part_count())
         .map(|header| header.file))
 }
 
 /// Writes one part. Part 0 begins the file anew, and any other is ignored unless it is the next
 /// one.
-pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> StoreResult<()> {
+pub fn write_part(tx: &mut Tx<'_>, file: &FileInfo, number: u32, bytes: &[u8]) -> StoreResult<()> {
     let tag = tx.file_tag(&file.fingerprint);
-    let header = match tx.get::<Head>(&Key::file(tag))? {
-        _ if number == 0 => Head {
+    let header = match tx.get::<FileHeader>(&Key::file(tag))? {
+        _ if number == 0 => FileHeader {
             file: file.clone(),
-            key: StoredKey::keep(&SecretKey::random(tx.rng)),
-            parts: 0,
+            key: StoredKey::from_key(&SecretKey::random(tx.rng)),
+            written_parts: 0,
         },
-        Some(header) if header.parts == number => header,
+        Some(header) if header.written_parts == number => header,
         _ => return Ok(()),
     };
 
@@ -92,8 +92,8 @@ pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> StoreRe
     );
     tx.put_raw(&part_key, sealed);
 
-    let header = Head {
-        parts: number + 1,
+    let header = FileHeader {
+        written_parts: number + 1,
         ..header
     };
     tx.put(&Key::file(tag), &header);
@@ -101,16 +101,16 @@ pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> StoreRe
 }
 
 /// Reads one part. Returns `None` if it is not stored.
-pub fn read(
+pub fn read_part(
     tx: &Tx<'_>,
     fingerprint: &str,
     number: u32,
 ) -> StoreResult<Option<Zeroizing<Vec<u8>>>> {
     let tag = tx.file_tag(fingerprint);
-    let Some(header) = tx.get::<Head>(&Key::file(tag))? else {
+    let Some(header) = tx.get::<FileHeader>(&Key::file(tag))? else {
         return Ok(None);
     };
-    if number >= header.parts {
+    if number >= header.written_parts {
         return Ok(None);
     }
 
@@ -133,21 +133,25 @@ pub fn read(
 /// Removes a file, whole or not, and has its key shredded.
 pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> StoreResult<()> {
     let tag = tx.file_tag(fingerprint);
-    let Some(header) = tx.get::<Head>(&Key::file(tag))? else {
+    let Some(header) = tx.get::<FileHeader>(&Key::file(tag))? else {
         return Ok(());
     };
 
-    for number in 0..header.file.parts() {
+    for number in 0..header.file.part_count() {
         tx.delete(&Key::file_part(tag, number));
     }
     tx.delete(&Key::file(tag));
-    Job::reseal(tx, tag[0])
+    Job::schedule_reseal(tx, tag[0])
 }
 
 /// The fingerprints of up to `limit` files after this one, including those that are not whole.
-pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> StoreResult<Vec<String>> {
+pub fn list_fingerprints(
+    tx: &Tx<'_>,
+    after: Option<&str>,
+    limit: usize,
+) -> StoreResult<Vec<String>> {
     let after = after.map(|fingerprint| Key::file(tx.file_tag(fingerprint)));
-    let headers = tx.scan::<Head>(&Key::table(Table::Files), after.as_ref(), limit)?;
+    let headers = tx.scan::<FileHeader>(&Key::table(Table::Files), after.as_ref(), limit)?;
     Ok(headers
         .into_iter()
         .map(|(_, header)| header.file.fingerprint)
@@ -156,15 +160,19 @@ pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> StoreResult<Vec
 
 /// The fingerprints that a page of a kind's records name. A given value names nothing, so that a
 /// company can't keep alive what the person removes.
-pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> StepResult<Listing<String>> {
-    let rows = super::rows(tx, Some(kind), page)?;
+pub fn referenced_fingerprints(
+    tx: &Tx<'_>,
+    kind: &Kind,
+    page: &Page,
+) -> StepResult<Listing<String>> {
+    let rows = super::scan_page(tx, Some(kind), page)?;
     let mut items = Vec::new();
     for row in &rows {
         for field in &row.fields {
             let is_given = field.source.starts_with(super::SOURCE_GIVEN);
             if field.name.as_str() == ORIGINAL && !is_given {
                 let path = row.path().field(field.name.clone());
-                items.push(super::load(tx, &path, field)?.to_string());
+                items.push(super::load_value(tx, &path, field)?.to_string());
             }
         }
     }
@@ -186,26 +194,26 @@ mod tests {
     fn a_file_counts_once_it_is_whole_and_leaves_no_row_when_it_is_removed() {
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.sees(|tx| {
-            let file = File {
+            let file = FileInfo {
                 fingerprint: "f".into(),
                 name: "bill.pdf".into(),
                 size_bytes: 2 * PART_BYTES as u64 + 1,
             };
             let rows = |tx: &Tx<'_>, table| tx.scan_raw(&Key::table(table), None, 9).unwrap();
             for number in [0, 2, 1] {
-                write(tx, &file, number, b"in the clear").unwrap();
+                write_part(tx, &file, number, b"in the clear").unwrap();
             }
             assert!(find(tx, "f").unwrap().is_none());
-            assert_eq!(stored(tx, None, 9).unwrap(), ["f"]);
-            write(tx, &file, 2, b"!").unwrap();
+            assert_eq!(list_fingerprints(tx, None, 9).unwrap(), ["f"]);
+            write_part(tx, &file, 2, b"!").unwrap();
             assert!(find(tx, "f").unwrap() == Some(file));
-            assert_eq!(**read(tx, "f", 2).unwrap().unwrap(), *b"!");
+            assert_eq!(**read_part(tx, "f", 2).unwrap().unwrap(), *b"!");
 
             let parts = rows(tx, Table::FileParts);
             assert!(!parts[0].1.windows(5).any(|bytes| bytes == b"clear"));
             tx.put_raw(&parts[1].0, parts[0].1.clone());
             assert!(
-                read(tx, "f", 1).is_err(),
+                read_part(tx, "f", 1).is_err(),
                 "a part opens in its own place alone"
             );
 

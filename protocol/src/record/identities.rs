@@ -18,39 +18,47 @@ const SAME_IDENTITY_MAX: usize = 16;
 
 /// A source's own identifier of a record, blinded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Given {
+pub(crate) struct BlindedSourceId {
     /// The tag of its prefix, such as `uid:`.
-    pub(crate) sort: [u8; 16],
+    pub(crate) prefix_tag: [u8; 16],
     /// The tag of the whole identifier.
-    pub(crate) whole: [u8; 16],
+    pub(crate) full_tag: [u8; 16],
 }
 
 /// A record that an identity tag leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Known {
+pub(crate) struct IndexedRecord {
     pub(crate) record: [u8; 16],
     /// The identifier that it came with.
-    pub(crate) given: Option<Given>,
+    pub(crate) source_id: Option<BlindedSourceId>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct IdentityRow(Vec<Known>);
+pub(super) struct IdentityRow(Vec<IndexedRecord>);
 
 /// The records that an identity tag leads to, oldest first.
-pub(crate) fn of(tx: &Tx<'_>, identity_tag: [u8; 16]) -> StoreResult<Vec<Known>> {
-    let IdentityRow(records) = tx.packed(&Key::identity(identity_tag))?.unwrap_or_default();
+pub(crate) fn lookup(tx: &Tx<'_>, identity_tag: [u8; 16]) -> StoreResult<Vec<IndexedRecord>> {
+    let IdentityRow(records) = tx
+        .get_packed(&Key::identity(identity_tag))?
+        .unwrap_or_default();
     Ok(records)
 }
 
 /// Makes an identity tag lead to a record. It writes nothing if that is so already, or if the tag
 /// has too many.
-pub(crate) fn note(tx: &mut Tx<'_>, identity_tag: [u8; 16], entry: Known) -> StoreResult<()> {
-    let mut entries = of(tx, identity_tag)?;
+pub(crate) fn insert(
+    tx: &mut Tx<'_>,
+    identity_tag: [u8; 16],
+    entry: IndexedRecord,
+) -> StoreResult<()> {
+    let mut entries = lookup(tx, identity_tag)?;
     match entries
         .iter()
         .position(|other| other.record == entry.record)
     {
-        Some(index) if entry.given.is_some() && entries[index] != entry => entries[index] = entry,
+        Some(index) if entry.source_id.is_some() && entries[index] != entry => {
+            entries[index] = entry
+        }
         None if entries.len() < SAME_IDENTITY_MAX => entries.push(entry),
         _ => return Ok(()),
     }
@@ -63,31 +71,44 @@ impl Packed for IdentityRow {
 
     fn write_shape(&self, out: &mut Vec<u8>) {
         for entry in &self.0 {
-            out.push(u8::from(entry.given.is_some()));
-            out.extend(entry.given.iter().flat_map(|source_id| source_id.sort));
+            out.push(u8::from(entry.source_id.is_some()));
+            out.extend(
+                entry
+                    .source_id
+                    .iter()
+                    .flat_map(|source_id| source_id.prefix_tag),
+            );
         }
     }
 
     fn write_rest(&self, out: &mut Vec<u8>) {
         for entry in &self.0 {
             out.extend_from_slice(&entry.record);
-            out.extend(entry.given.iter().flat_map(|source_id| source_id.whole));
+            out.extend(
+                entry
+                    .source_id
+                    .iter()
+                    .flat_map(|source_id| source_id.full_tag),
+            );
         }
     }
 
-    fn read(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
+    fn from_parts(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
         let take_tag = |bytes: &mut &[u8]| <[u8; 16]>::try_from(bytes.split_off(..16)?).ok();
         let mut entries = Vec::new();
         while let Some(has_source_id) = shape.split_off_first() {
             let record = take_tag(&mut rest)?;
             let given = match has_source_id {
                 0 => None,
-                _ => Some(Given {
-                    sort: take_tag(&mut shape)?,
-                    whole: take_tag(&mut rest)?,
+                _ => Some(BlindedSourceId {
+                    prefix_tag: take_tag(&mut shape)?,
+                    full_tag: take_tag(&mut rest)?,
                 }),
             };
-            entries.push(Known { record, given });
+            entries.push(IndexedRecord {
+                record,
+                source_id: given,
+            });
         }
         rest.is_empty().then_some(Self(entries))
     }

@@ -12,36 +12,36 @@ use crate::{
 
 /// Pairs of a blinded field name and a value's digest.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-struct BroughtRow(Vec<([u8; 8], [u8; 8])>);
+struct DigestsRow(Vec<([u8; 8], [u8; 8])>);
 
-impl Coded for BroughtRow {}
+impl Coded for DigestsRow {}
 
 /// The digests of one record.
 #[derive(Debug)]
 pub(crate) struct ImportDigests {
     key: Key,
-    row: BroughtRow,
-    stood: bool,
+    row: DigestsRow,
+    was_stored: bool,
     changed: bool,
 }
 
 impl ImportDigests {
     /// The digests of a record that was never imported.
-    pub(crate) fn none(record: [u8; 16]) -> Self {
+    pub(crate) fn empty(record: [u8; 16]) -> Self {
         Self {
-            key: Key::brought(record),
-            row: BroughtRow::default(),
-            stood: false,
+            key: Key::import_digests(record),
+            row: DigestsRow::default(),
+            was_stored: false,
             changed: false,
         }
     }
 
     pub(crate) fn load(tx: &Tx<'_>, record: [u8; 16]) -> StoreResult<Self> {
-        let key = Key::brought(record);
-        let row: Option<BroughtRow> = tx.get(&key)?;
+        let key = Key::import_digests(record);
+        let row: Option<DigestsRow> = tx.get(&key)?;
         Ok(Self {
             key,
-            stood: row.is_some(),
+            was_stored: row.is_some(),
             row: row.unwrap_or_default(),
             changed: false,
         })
@@ -52,7 +52,7 @@ impl ImportDigests {
     }
 
     /// The digest of the value that was last imported into this field.
-    pub(crate) fn of(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
+    pub(crate) fn get(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
         if self.is_empty() {
             return None;
         }
@@ -65,18 +65,18 @@ impl ImportDigests {
     }
 
     /// Whether any field was imported with this value.
-    pub(crate) fn holds(&self, tx: &Tx<'_>, value: &Value) -> bool {
+    pub(crate) fn contains_value(&self, tx: &Tx<'_>, value: &Value) -> bool {
         let digest = tx.value_tag(value);
         self.row.0.iter().any(|(_, known)| *known == digest)
     }
 
     /// Remembers the value that was imported into this field.
-    pub(crate) fn note(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
-        self.put(tx.field_tag(name), Some(tx.value_tag(value)));
+    pub(crate) fn insert(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
+        self.set(tx.field_tag(name), Some(tx.value_tag(value)));
     }
 
     /// Sets or removes a field's digest.
-    pub(crate) fn put(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
+    pub(crate) fn set(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
         let count_before = self.row.0.len();
         self.row.0.retain(|(existing, _)| *existing != field);
         self.changed |= self.row.0.len() != count_before;
@@ -87,8 +87,8 @@ impl ImportDigests {
         }
     }
 
-    pub(crate) fn forget(&mut self) {
-        self.changed |= self.stood;
+    pub(crate) fn clear(&mut self) {
+        self.changed |= self.was_stored;
         self.row.0.clear();
     }
 

@@ -29,13 +29,13 @@ impl Labels {
     /// The name of the row.
     pub const ROW: &'static str = "records.labels";
 
-    pub(crate) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+    pub(crate) fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta(Self::ROW))?.unwrap_or_default())
     }
 
     /// Adds a field that lists the labels of these fields, and of no others, unless the record is
     /// full.
-    pub(crate) fn enclose(&self, kind: &Kind, fields: &mut Vec<(FieldName, Value)>) {
+    pub(crate) fn attach_to(&self, kind: &Kind, fields: &mut Vec<(FieldName, Value)>) {
         let labels: Vec<Scalar> = fields
             .iter()
             .filter_map(|(name, _)| self.0.get(&(kind.clone(), name.clone())))
@@ -44,7 +44,7 @@ impl Labels {
 
         let has_labels_field = fields.iter().any(|(name, _)| name.as_str() == THEIR_LABELS);
         if !labels.is_empty() && !has_labels_field && fields.len() < FIELDS_PER_RECORD_MAX {
-            fields.push((FieldName::known(THEIR_LABELS), Value::List(labels)));
+            fields.push((FieldName::from_literal(THEIR_LABELS), Value::List(labels)));
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::{FieldRow, RecordRow};
 use crate::{
     model::{
-        codec::{append, take_stored},
+        codec::{decode_stored_prefix, encode_into},
         limits::FIELDS_PER_RECORD_MAX,
         time::Timestamp,
     },
@@ -16,31 +16,31 @@ impl Packed for RecordRow {
     const PACKS: Table = Table::RecordPacks;
 
     fn write_shape(&self, out: &mut Vec<u8>) {
-        append(&(&self.kind, self.last_version, self.fields.len()), out);
+        encode_into(&(&self.kind, self.last_version, self.fields.len()), out);
         let mut previous = None;
         for field in &self.fields {
             // Time and source are written only where they differ from those of the previous field.
             let origin = Some((field.at, &field.source));
             let new_origin = if origin == previous { None } else { origin };
-            append(&(&field.name, field.version, new_origin), out);
+            encode_into(&(&field.name, field.version, new_origin), out);
             previous = origin;
         }
     }
 
     fn write_rest(&self, out: &mut Vec<u8>) {
-        append(&self.id, out);
+        encode_into(&self.id, out);
         for field in &self.fields {
-            append(&field.value, out);
+            encode_into(&field.value, out);
         }
     }
 
-    fn read(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
-        let (kind, last_version, count): (_, _, usize) = take_stored(&mut shape)?;
-        let id = take_stored(&mut rest)?;
+    fn from_parts(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
+        let (kind, last_version, count): (_, _, usize) = decode_stored_prefix(&mut shape)?;
+        let id = decode_stored_prefix(&mut rest)?;
         let mut fields: Vec<FieldRow> = Vec::with_capacity(count.min(FIELDS_PER_RECORD_MAX));
         for _ in 0..count {
             let (name, version, origin): (_, _, Option<(Timestamp, String)>) =
-                take_stored(&mut shape)?;
+                decode_stored_prefix(&mut shape)?;
             let (at, source) = match origin {
                 Some(origin) => origin,
                 None => {
@@ -50,7 +50,7 @@ impl Packed for RecordRow {
             };
             fields.push(FieldRow {
                 name,
-                value: take_stored(&mut rest)?,
+                value: decode_stored_prefix(&mut rest)?,
                 version,
                 at,
                 source,

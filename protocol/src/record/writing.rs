@@ -1,8 +1,8 @@
 //! Writes and removes the fields of our own records.
 
 use super::{
-    Counts, FieldRow, GraveRow, Kept, RecordRow, SOURCE_TYPED, VersionRow, counts, key_of,
-    last_about_another, load, no_field, row_of,
+    Counts, FieldRow, RecordRow, SOURCE_TYPED, StoredValue, TombstoneRow, VersionRow, find_row,
+    key_and_tag, last_version_about_another, load_counts, load_value, no_field_refusal,
 };
 use crate::{
     model::{
@@ -13,10 +13,10 @@ use crate::{
         time::Timestamp,
         value::{Type, Value},
     },
-    peer::about,
+    peer::subject,
     record::{answers, import_digests::ImportDigests},
     step::{
-        command::{Input, Removed, SetItem, Whose, Written},
+        command::{Input, RecordSubject, RemovedField, SetItem, WrittenField},
         store::StoreResult,
         table::Key,
         tx::{StepError, StepResult, Tx},
@@ -30,7 +30,7 @@ const INLINE_MAX_BYTES: usize = 1_024;
 ///
 /// # Errors
 /// [`StepError::Refused`] for the first that cannot be written.
-pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
+pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<WrittenField>> {
     let mut written = Vec::with_capacity(items.len());
     for item in items {
         if item.path.field.is_id() {
@@ -39,7 +39,7 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
         }
 
         let value = parse_input(tx, item)?;
-        written.push(write(tx, &item.path, value, SOURCE_TYPED)?);
+        written.push(write_field(tx, &item.path, value, SOURCE_TYPED)?);
     }
     Ok(written)
 }
@@ -47,29 +47,29 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
 /// Converts an item's input to a valid value. Text is parsed as the type that the caller names, or
 /// else the schema's, or else that of the field's current value.
 fn parse_input(tx: &Tx<'_>, item: &SetItem) -> StepResult<Value> {
-    let fields = row_of(tx, &item.path.record)?
+    let fields = find_row(tx, &item.path.record)?
         .map(|row| row.fields)
         .unwrap_or_default();
     let current = fields.iter().find(|field| field.name == item.path.field);
 
     let value = match &item.input {
-        Input::Typed(value) => value.clone().checked(),
+        Input::Typed(value) => value.clone().validated(),
         Input::Written { text, readings } => {
             let current_type = match current {
-                Some(field) => Some(load(tx, &item.path, field)?.kind_of()),
+                Some(field) => Some(load_value(tx, &item.path, field)?.value_type()),
                 None => None,
             };
             let expected = item
-                .explicit
-                .or(item.schema)
+                .explicit_type
+                .or(item.schema_type)
                 .or(current_type)
                 .unwrap_or(Type::Text);
 
             match readings
                 .iter()
-                .find(|reading| reading.kind_of() == expected)
+                .find(|reading| reading.value_type() == expected)
             {
-                Some(reading) => reading.clone().checked(),
+                Some(reading) => reading.clone().validated(),
                 None => Value::parse(expected, text),
             }
         }
@@ -78,23 +78,24 @@ fn parse_input(tx: &Tx<'_>, item: &SetItem) -> StepResult<Value> {
 }
 
 /// Writes one valid value, and updates the counts.
-pub(crate) fn write(
+pub(crate) fn write_field(
     tx: &mut Tx<'_>,
     path: &FieldPath,
     value: Value,
     source: &str,
-) -> StepResult<Written> {
-    answers::refuse_writing(&path.record.kind)?;
-    let mut editor = Writing::begin(tx, &path.record, Tombstones::Some)?;
+) -> StepResult<WrittenField> {
+    answers::reject_computed_kind(&path.record.kind)?;
+    let mut editor = RecordEditor::load(tx, &path.record, Tombstones::Possible)?;
     let written = editor.write(tx, &path.field, value, source)?;
     let added = editor.finish(tx)?;
-    add(tx, added)?;
+    add_to_counts(tx, added)?;
     Ok(written)
 }
 
 /// Writes a whole record whose tags are known and [unused](super::is_unused), from checked values.
-/// Of two with the same name, the later one counts. Returns what the caller has to [`add`].
-pub(crate) fn insert(
+/// Of two with the same name, the later one counts. Returns what the caller has to
+/// [`add_to_counts`].
+pub(crate) fn insert_record(
     tx: &mut Tx<'_>,
     kind: [u8; 8],
     tag: [u8; 16],
@@ -106,7 +107,7 @@ pub(crate) fn insert(
     let mut version = 0;
     for (name, value) in values {
         version += 1;
-        let value = keep(tx, tag, &name, version, value);
+        let value = store_value(tx, tag, &name, version, value);
         let field = FieldRow {
             name,
             value,
@@ -116,7 +117,9 @@ pub(crate) fn insert(
         };
         match fields.binary_search_by(|other| other.name.cmp(&field.name)) {
             Ok(index) => fields[index] = field,
-            Err(_) if fields.len() >= FIELDS_PER_RECORD_MAX => return Err(too_many_fields(record)),
+            Err(_) if fields.len() >= FIELDS_PER_RECORD_MAX => {
+                return Err(too_many_fields_error(record));
+            }
             Err(index) => fields.insert(index, field),
         }
     }
@@ -136,23 +139,29 @@ pub(crate) fn insert(
         fields,
     };
     tx.put_packed(&Key::record(kind, tag), &row)?;
-    tx.note_changed(record);
+    tx.note_record_changed(record);
     Ok(added)
 }
 
 /// Gives a long value its own row. Returns what the record's row holds for it.
-fn keep(tx: &mut Tx<'_>, record: [u8; 16], name: &FieldName, version: u64, value: Value) -> Kept {
-    if value.encoded_bytes() <= INLINE_MAX_BYTES {
-        return Kept::Here(value);
+fn store_value(
+    tx: &mut Tx<'_>,
+    record: [u8; 16],
+    name: &FieldName,
+    version: u64,
+    value: Value,
+) -> StoredValue {
+    if value.encoded_len() <= INLINE_MAX_BYTES {
+        return StoredValue::Inline(value);
     }
     tx.put(
         &Key::long_value(record, tx.field_tag(name), version),
         &value,
     );
-    Kept::Apart
+    StoredValue::Separate
 }
 
-fn too_many_fields(record: &RecordPath) -> StepError {
+fn too_many_fields_error(record: &RecordPath) -> StepError {
     let most = u64::try_from(FIELDS_PER_RECORD_MAX).expect("the limit fits 64 bits");
     Refusal::TooManyFields {
         record: record.to_string(),
@@ -167,34 +176,34 @@ pub fn remove(
     tx: &mut Tx<'_>,
     record: &RecordPath,
     field: Option<&FieldName>,
-) -> StepResult<Vec<Removed>> {
-    if let Some(row) = row_of(tx, record)? {
+) -> StepResult<Vec<RemovedField>> {
+    if let Some(row) = find_row(tx, record)? {
         // Importing the same file again must not bring back what a person removed.
         let mut digests = ImportDigests::load(tx, tx.record_tag(record))?;
         for stored in &row.fields {
             let is_removed = field.is_none_or(|name| stored.name == *name);
             if is_removed && stored.source != SOURCE_TYPED {
-                let value = load(tx, &record.field(stored.name.clone()), stored)?;
-                digests.note(tx, &stored.name, &value);
+                let value = load_value(tx, &record.field(stored.name.clone()), stored)?;
+                digests.insert(tx, &stored.name, &value);
             }
         }
         digests.save(tx);
     } else {
         // A home from before computed answers may have records of that kind, and they can be
         // removed.
-        answers::refuse_writing(&record.kind)?;
+        answers::reject_computed_kind(&record.kind)?;
     }
-    take_out(tx, record, field)
+    remove_without_digests(tx, record, field)
 }
 
 /// Removes like [`remove`], but lets an import bring the values back.
-pub(crate) fn take_out(
+pub(crate) fn remove_without_digests(
     tx: &mut Tx<'_>,
     record: &RecordPath,
     field: Option<&FieldName>,
-) -> StepResult<Vec<Removed>> {
-    let (key, record_tag) = key_of(tx, record);
-    let mut row: RecordRow = tx.packed(&key)?.ok_or_else(|| Refusal::NoRecord {
+) -> StepResult<Vec<RemovedField>> {
+    let (key, record_tag) = key_and_tag(tx, record);
+    let mut row: RecordRow = tx.get_packed(&key)?.ok_or_else(|| Refusal::NoRecord {
         record: record.to_string(),
     })?;
     let fields_before = row.fields.len();
@@ -216,20 +225,20 @@ pub(crate) fn take_out(
         tx.delete_packed::<RecordRow>(&key)?;
         tx.put(
             &Key::tombstone(record_tag),
-            &GraveRow {
+            &TombstoneRow {
                 last_version: row.last_version,
             },
         );
-        about::note(tx, record, Whose::Nobody)?;
+        subject::set_subject(tx, record, RecordSubject::Nobody)?;
     } else {
         tx.put_packed(&key, &row)?;
     }
 
-    tx.note_changed(record);
+    tx.note_record_changed(record);
     let records = u64::from(row.fields.is_empty());
     let fields =
         u64::try_from(fields_before - row.fields.len()).expect("a record holds few fields");
-    count(tx, |counts| {
+    update_counts(tx, |counts| {
         counts.records = counts.records.saturating_sub(records);
         counts.fields = counts.fields.saturating_sub(fields);
     })?;
@@ -242,7 +251,7 @@ fn remove_field(
     record: &RecordPath,
     row: &mut RecordRow,
     name: &FieldName,
-) -> StepResult<Removed> {
+) -> StepResult<RemovedField> {
     if name.is_id() {
         let path = format!("{record}/{ID_FIELD}");
         return Err(Refusal::IdIsBuiltIn { path }.into());
@@ -256,7 +265,7 @@ fn remove_field(
         // An import removed the field, and only its history is left.
         None => match tx.scan_all::<VersionRow>(&versions)?.pop() {
             Some((_, VersionRow(field))) => field,
-            None => return Err(no_field(row, &record.field(name.clone())).into()),
+            None => return Err(no_field_refusal(row, &record.field(name.clone())).into()),
         },
     };
 
@@ -265,26 +274,26 @@ fn remove_field(
     Ok(to_removed(record, &newest))
 }
 
-fn to_removed(record: &RecordPath, field: &FieldRow) -> Removed {
-    Removed {
+fn to_removed(record: &RecordPath, field: &FieldRow) -> RemovedField {
+    RemovedField {
         path: record.field(field.name.clone()),
         version: field.version,
     }
 }
 
 /// Adds new records and fields to the counts.
-pub(crate) fn add(tx: &mut Tx<'_>, added: Counts) -> StoreResult<()> {
+pub(crate) fn add_to_counts(tx: &mut Tx<'_>, added: Counts) -> StoreResult<()> {
     if added == Counts::default() {
         return Ok(());
     }
-    count(tx, |counts| {
+    update_counts(tx, |counts| {
         counts.records += added.records;
         counts.fields += added.fields;
     })
 }
 
-fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> StoreResult<()> {
-    let mut counts = counts(tx)?;
+fn update_counts(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> StoreResult<()> {
+    let mut counts = load_counts(tx)?;
     change(&mut counts);
     tx.put(&Key::meta("counts"), &counts);
     Ok(())
@@ -293,12 +302,12 @@ fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> StoreResult<()> {
 /// Whether any record was ever removed. If none was, the lookup of tombstones is skipped.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tombstones {
-    None,
-    Some,
+    Absent,
+    Possible,
 }
 
 /// A record being edited. Its row is read once and written once, however many fields change.
-pub(crate) struct Writing<'r> {
+pub(crate) struct RecordEditor<'r> {
     pub(crate) record: &'r RecordPath,
     key: Key,
     tag: [u8; 16],
@@ -307,28 +316,28 @@ pub(crate) struct Writing<'r> {
     fields_before: usize,
     changed: bool,
     /// The digests of imported values, loaded when needed.
-    pub(crate) brought: Option<ImportDigests>,
+    pub(crate) import_digests: Option<ImportDigests>,
 }
 
-impl<'r> Writing<'r> {
-    fn begin(tx: &Tx<'_>, record: &'r RecordPath, tombstones: Tombstones) -> StoreResult<Self> {
-        Self::of(tx, record, row_of(tx, record)?, tombstones)
+impl<'r> RecordEditor<'r> {
+    fn load(tx: &Tx<'_>, record: &'r RecordPath, tombstones: Tombstones) -> StoreResult<Self> {
+        Self::from_row(tx, record, find_row(tx, record)?, tombstones)
     }
 
     /// Starts editing a record whose row was already read.
-    pub(crate) fn of(
+    pub(crate) fn from_row(
         tx: &Tx<'_>,
         record: &'r RecordPath,
         row: Option<RecordRow>,
         tombstones: Tombstones,
     ) -> StoreResult<Self> {
-        let (key, tag) = key_of(tx, record);
+        let (key, tag) = key_and_tag(tx, record);
         let (row, is_new) = match row {
             Some(row) => (row, false),
             None => {
-                let tombstone: Option<GraveRow> = match tombstones {
-                    Tombstones::None => None,
-                    Tombstones::Some => tx.get(&Key::tombstone(tag))?,
+                let tombstone: Option<TombstoneRow> = match tombstones {
+                    Tombstones::Absent => None,
+                    Tombstones::Possible => tx.get(&Key::tombstone(tag))?,
                 };
                 let row = RecordRow {
                     kind: record.kind.clone(),
@@ -349,41 +358,53 @@ impl<'r> Writing<'r> {
             is_new,
             fields_before,
             changed: false,
-            brought: None,
+            import_digests: None,
         })
     }
 
     /// The index of a field in the row, or else where it belongs.
-    pub(crate) fn place(&self, name: &FieldName) -> Result<usize, usize> {
+    pub(crate) fn search(&self, name: &FieldName) -> Result<usize, usize> {
         self.row
             .fields
             .binary_search_by(|field| field.name.cmp(name))
     }
 
     /// Whether the field has this value already.
-    pub(crate) fn holds(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
-        match self.place(name) {
-            Ok(index) => self.is_at(tx, index, value),
+    pub(crate) fn has_value(
+        &self,
+        tx: &Tx<'_>,
+        name: &FieldName,
+        value: &Value,
+    ) -> StoreResult<bool> {
+        match self.search(name) {
+            Ok(index) => self.has_value_at(tx, index, value),
             Err(_) => Ok(false),
         }
     }
 
     /// Whether the field at this index has this value.
-    pub(crate) fn is_at(&self, tx: &Tx<'_>, index: usize, value: &Value) -> StoreResult<bool> {
+    pub(crate) fn has_value_at(
+        &self,
+        tx: &Tx<'_>,
+        index: usize,
+        value: &Value,
+    ) -> StoreResult<bool> {
         let field = &self.row.fields[index];
         match &field.value {
-            Kept::Here(current) => Ok(current == value),
-            Kept::Apart => Ok(load(tx, &self.record.field(field.name.clone()), field)? == *value),
+            StoredValue::Inline(current) => Ok(current == value),
+            StoredValue::Separate => {
+                Ok(load_value(tx, &self.record.field(field.name.clone()), field)? == *value)
+            }
         }
     }
 
     /// The field's value, if it has one.
     pub(crate) fn value(&self, tx: &Tx<'_>, name: &FieldName) -> StoreResult<Option<Value>> {
-        let Ok(index) = self.place(name) else {
+        let Ok(index) = self.search(name) else {
             return Ok(None);
         };
         let path = self.record.field(name.clone());
-        load(tx, &path, &self.row.fields[index]).map(Some)
+        load_value(tx, &path, &self.row.fields[index]).map(Some)
     }
 
     /// Writes a new version of a field, unless it has this value from this source already.
@@ -393,15 +414,15 @@ impl<'r> Writing<'r> {
         name: &FieldName,
         value: Value,
         source: &str,
-    ) -> StepResult<Written> {
+    ) -> StepResult<WrittenField> {
         let path = self.record.field(name.clone());
-        if let Ok(index) = self.place(name) {
+        if let Ok(index) = self.search(name) {
             let current = &self.row.fields[index];
             // The same criteria are new when they are stated for the next customer.
             let is_restated = name.as_str().ends_with(CONCLUDED)
-                && current.version <= last_about_another(tx, self.record)?;
-            if !is_restated && current.source == source && self.is_at(tx, index, &value)? {
-                return Ok(Written {
+                && current.version <= last_version_about_another(tx, self.record)?;
+            if !is_restated && current.source == source && self.has_value_at(tx, index, &value)? {
+                return Ok(WrittenField {
                     path,
                     version: current.version,
                     unchanged: true,
@@ -410,46 +431,51 @@ impl<'r> Writing<'r> {
             }
         }
 
-        self.note_typed(tx, name, source)?;
-        self.put(tx, name, value, source, tx.wall())
+        self.update_import_digest(tx, name, source)?;
+        self.put_version(tx, name, value, source, tx.wall())
     }
 
     /// Remembers an imported value that the person types over. A value that an import writes needs
     /// no digest.
-    fn note_typed(&mut self, tx: &Tx<'_>, name: &FieldName, source: &str) -> StoreResult<()> {
+    fn update_import_digest(
+        &mut self,
+        tx: &Tx<'_>,
+        name: &FieldName,
+        source: &str,
+    ) -> StoreResult<()> {
         if source != SOURCE_TYPED {
-            if let Some(digests) = &mut self.brought {
-                digests.put(tx.field_tag(name), None);
+            if let Some(digests) = &mut self.import_digests {
+                digests.set(tx.field_tag(name), None);
             }
             return Ok(());
         }
-        let Ok(index) = self.place(name) else {
+        let Ok(index) = self.search(name) else {
             return Ok(());
         };
 
         if self.row.fields[index].source != SOURCE_TYPED
             && let Some(value) = self.value(tx, name)?
         {
-            let mut digests = match self.brought.take() {
+            let mut digests = match self.import_digests.take() {
                 Some(digests) => digests,
                 None => ImportDigests::load(tx, self.tag)?,
             };
-            digests.note(tx, name, &value);
-            self.brought = Some(digests);
+            digests.insert(tx, name, &value);
+            self.import_digests = Some(digests);
         }
         Ok(())
     }
 
     /// Writes a new version of a field, and moves the current one to its history.
-    pub(crate) fn put(
+    pub(crate) fn put_version(
         &mut self,
         tx: &mut Tx<'_>,
         name: &FieldName,
         value: Value,
         source: &str,
         at: Timestamp,
-    ) -> StepResult<Written> {
-        let position = self.place(name);
+    ) -> StepResult<WrittenField> {
+        let position = self.search(name);
         if let Ok(index) = position {
             let current = &self.row.fields[index];
             let field_tag = tx.field_tag(name);
@@ -458,13 +484,13 @@ impl<'r> Writing<'r> {
                 &VersionRow(current.clone()),
             );
         } else if self.row.fields.len() >= FIELDS_PER_RECORD_MAX {
-            return Err(too_many_fields(self.record));
+            return Err(too_many_fields_error(self.record));
         }
 
         self.row.last_version += 1;
         self.changed = true;
         let version = self.row.last_version;
-        let value = keep(tx, self.tag, name, version, value);
+        let value = store_value(tx, self.tag, name, version, value);
         let field = FieldRow {
             name: name.clone(),
             value,
@@ -478,7 +504,7 @@ impl<'r> Writing<'r> {
         }
 
         let made_record = self.is_new && self.row.fields.len() == 1;
-        Ok(Written {
+        Ok(WrittenField {
             path: self.record.field(name.clone()),
             version,
             unchanged: false,
@@ -492,8 +518,8 @@ impl<'r> Writing<'r> {
         &mut self,
         tx: &mut Tx<'_>,
         name: &FieldName,
-    ) -> StoreResult<Option<Removed>> {
-        let Ok(index) = self.place(name) else {
+    ) -> StoreResult<Option<RemovedField>> {
+        let Ok(index) = self.search(name) else {
             return Ok(None);
         };
 
@@ -505,10 +531,10 @@ impl<'r> Writing<'r> {
             &VersionRow(field),
         );
 
-        count(tx, |counts| counts.fields = counts.fields.saturating_sub(1))?;
+        update_counts(tx, |counts| counts.fields = counts.fields.saturating_sub(1))?;
         self.fields_before -= 1;
         self.changed = true;
-        Ok(Some(Removed {
+        Ok(Some(RemovedField {
             path: self.record.field(name.clone()),
             version,
         }))
@@ -516,7 +542,7 @@ impl<'r> Writing<'r> {
 
     /// Writes the row if it changed. Returns how many records and fields were added.
     pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> StoreResult<Counts> {
-        if let Some(digests) = self.brought.take() {
+        if let Some(digests) = self.import_digests.take() {
             digests.save(tx);
         }
         if !self.changed {
@@ -524,7 +550,7 @@ impl<'r> Writing<'r> {
         }
 
         tx.put_packed(&self.key, &self.row)?;
-        tx.note_changed(self.record);
+        tx.note_record_changed(self.record);
         let added_fields = self.row.fields.len() - self.fields_before;
         Ok(Counts {
             records: u64::from(self.is_new),

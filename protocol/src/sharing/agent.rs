@@ -15,7 +15,7 @@ use crate::{
     model::{
         codec::Coded,
         id::RelationshipId,
-        limits::{AGENT_LOAN, AGENT_LOAN_MAX, AGENTS_MAX},
+        limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX, AGENTS_MAX},
         path::Selector,
         purpose::Purpose,
         refusal::Refusal,
@@ -23,12 +23,12 @@ use crate::{
     },
     peer::{
         case::Case,
-        petname::{free_petname, is_own_name},
+        petname::{find_free_petname, is_valid_node_name},
         relationship::{PeerRef, Relationship},
     },
     sharing::{
         ask::Ask,
-        grant::{Grant, Terms},
+        grant::{Grant, GrantTerms},
     },
     step::{
         command::{AskView, Mode, NodeKind, PeerState},
@@ -46,14 +46,14 @@ pub const PERSON: &str = "person";
 impl AgentId {
     /// The id of the assistant that was added under this name.
     #[must_use]
-    pub fn of(name: &str) -> Self {
+    pub fn from_name(name: &str) -> Self {
         let hash =
             allod_crypto::sha256(&[b"allod/agent/1", name.nfc().collect::<String>().as_bytes()]);
         Self::from_bytes(std::array::from_fn(|i| hash[i]))
     }
 
     /// Lists the assistants in a store. This needs no keys, so it also works on a locked node.
-    pub fn all(view: &dyn View) -> StoreResult<Vec<Self>> {
+    pub fn load_all(view: &dyn View) -> StoreResult<Vec<Self>> {
         let rows = view.scan(Key::table(Table::Agents).as_bytes(), None, AGENTS_MAX)?;
         Ok(rows
             .into_iter()
@@ -63,7 +63,7 @@ impl AgentId {
 
     /// The key of this assistant's row in `table`.
     pub(crate) fn key(self, table: Table) -> Key {
-        Key::table(table).and(self.as_bytes())
+        Key::table(table).join(self.as_bytes())
     }
 }
 
@@ -79,14 +79,14 @@ pub struct Agent {
     pub relationship: RelationshipId,
     /// The key prefix of its own rows. It is random, so a later assistant of the same name inherits
     /// nothing.
-    pub(crate) space: [u8; 16],
+    pub(crate) key_prefix: [u8; 16],
 }
 
 impl Coded for Agent {}
 
 impl Agent {
     /// Loads the rows of all assistants.
-    pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+    pub(crate) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         Ok(tx
             .scan(&Key::table(Table::Agents), None, AGENTS_MAX)?
             .into_iter()
@@ -95,9 +95,9 @@ impl Agent {
     }
 
     /// Whether this peer is an assistant of ours.
-    pub fn is(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    pub fn is_agent(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         Ok(peer.their_profile.kind == NodeKind::Agent
-            && Self::all(tx)?
+            && Self::load_all(tx)?
                 .iter()
                 .any(|agent| agent.relationship == peer.id))
     }
@@ -124,9 +124,9 @@ impl fmt::Debug for VaultRow {
 /// The duration that an assistant asked for at `at`, rounded up to whole minutes. Without `until`
 /// it is the default duration.
 #[must_use]
-pub fn wished(at: Timestamp, until: Option<Timestamp>) -> Duration {
+pub fn requested_duration(at: Timestamp, until: Option<Timestamp>) -> Duration {
     let Some(until) = until else {
-        return AGENT_LOAN;
+        return AGENT_GRANT_DURATION;
     };
     let minutes = until.since(at).as_secs().div_ceil(60).max(1);
     Duration::from_secs(minutes * 60)
@@ -139,17 +139,17 @@ pub(crate) fn default_end(
     peer: &Relationship,
     ask: &Ask,
 ) -> StoreResult<Option<Timestamp>> {
-    if !Agent::is(tx, peer)? {
+    if !Agent::is_agent(tx, peer)? {
         return Ok(ask.until);
     }
-    let duration = wished(ask.at, ask.until).min(AGENT_LOAN);
+    let duration = requested_duration(ask.at, ask.until).min(AGENT_GRANT_DURATION);
     Ok(Some(tx.wall().after(duration)))
 }
 
 /// An assistant is lent only single fields that it asked for, without a copy, and for a day at
 /// most.
-pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> StepResult<()> {
-    let latest_end = tx.wall().after(AGENT_LOAN_MAX);
+pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &GrantTerms) -> StepResult<()> {
+    let latest_end = tx.wall().after(AGENT_GRANT_DURATION_MAX);
     let ends_in_time = terms.until.is_some_and(|until| until <= latest_end);
     let has_only_single_fields = terms
         .selectors
@@ -160,7 +160,7 @@ pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> St
         && ends_in_time
         && has_only_single_fields;
 
-    if !suits_agent && Agent::is(tx, peer)? {
+    if !suits_agent && Agent::is_agent(tx, peer)? {
         return Err(Refusal::AgentTerms {
             peer: peer.petname.clone(),
         }
@@ -171,14 +171,14 @@ pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> St
 
 /// Lists the assistants, each with its petname and the time at which it was added.
 #[derive(Debug)]
-pub struct List;
+pub struct ListAgents;
 
-impl Task for List {
+impl Task for ListAgents {
     type Output = Vec<(Agent, String, Timestamp)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut agents = Vec::new();
-        for agent in Agent::all(tx)? {
+        for agent in Agent::load_all(tx)? {
             let peer = Relationship::load(tx, agent.relationship)?;
             agents.push((agent, peer.petname, peer.since));
         }
@@ -189,7 +189,7 @@ impl Task for List {
 
 /// A field that an assistant may read now.
 #[derive(Debug)]
-pub struct Loan {
+pub struct ReadableField {
     /// The field's path.
     pub field: String,
     /// The shown id of the grant that lends it.
@@ -203,15 +203,15 @@ pub struct Loan {
 /// Lists an assistant's asks and readable fields, both newest first. It runs in the assistant's
 /// engine.
 #[derive(Debug)]
-pub struct Borrowed;
+pub struct ListAsksAndFields;
 
-impl Task for Borrowed {
-    type Output = (Vec<AskView>, Vec<Loan>);
+impl Task for ListAsksAndFields {
+    type Output = (Vec<AskView>, Vec<ReadableField>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let person = Relationship::named(tx, PERSON)?.id;
-        let mut asks = Ask::with(tx, person)?;
-        let mut grants = Grant::open_with(tx, person)?;
+        let person = Relationship::resolve(tx, PERSON)?.id;
+        let mut asks = Ask::load_all_with(tx, person)?;
+        let mut grants = Grant::load_open_with(tx, person)?;
         asks.sort_by_key(|ask| std::cmp::Reverse(ask.at));
         grants.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
 
@@ -220,11 +220,11 @@ impl Task for Borrowed {
             for lent in grant
                 .selectors
                 .iter()
-                .filter(|lent| lent.taken_back.is_none())
+                .filter(|lent| lent.revoked_at.is_none())
             {
-                fields.push(Loan {
+                fields.push(ReadableField {
                     field: lent.selector.to_string(),
-                    grant: grant.shown.to_string(),
+                    grant: grant.shown_id.to_string(),
                     purpose: grant.purpose.clone(),
                     until: grant.not_after,
                 });
@@ -238,16 +238,16 @@ impl Task for Borrowed {
 
 /// The changes that a [`crate::engine::host::Host`] makes to the person's rows.
 #[derive(Debug)]
-pub(crate) enum Change {
+pub(crate) enum AgentChange {
     /// Checks that an assistant of this name can be added. A removed assistant of that name is
     /// renamed.
-    MakeRoom(String),
+    FreeName(String),
     Add(Agent),
-    Vault(AgentId, VaultRow),
+    StoreVault(AgentId, VaultRow),
     Remove(AgentId),
 }
 
-impl Task for Change {
+impl Task for AgentChange {
     type Output = ();
 
     // Removing an assistant must work on a full disk. Adding one is refused earlier, at its
@@ -256,18 +256,18 @@ impl Task for Change {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         match self {
-            Self::MakeRoom(name) => return make_room(tx, name),
-            Self::Add(agent) => tx.put(&AgentId::of(&agent.name).key(Table::Agents), &agent),
+            Self::FreeName(name) => return free_name(tx, name),
+            Self::Add(agent) => tx.put(&AgentId::from_name(&agent.name).key(Table::Agents), &agent),
             // Old bytes of the store still hold the former vault, so the key that sealed it is
             // rotated.
-            Self::Vault(id, vault) => {
+            Self::StoreVault(id, vault) => {
                 tx.put(&id.key(Table::AgentVaults), &vault);
-                Job::reseal(tx, id.as_bytes()[0])?;
+                Job::schedule_reseal(tx, id.as_bytes()[0])?;
             }
             Self::Remove(id) => {
                 tx.delete(&id.key(Table::Agents));
                 tx.delete(&id.key(Table::AgentVaults));
-                Job::reseal(tx, id.as_bytes()[0])?;
+                Job::schedule_reseal(tx, id.as_bytes()[0])?;
             }
         }
         Ok(())
@@ -276,15 +276,15 @@ impl Task for Change {
 
 /// Makes `name` available for a new assistant, by renaming a removed assistant that still has it.
 /// Refuses if the name is invalid or in use, or if there are too many assistants.
-fn make_room(tx: &mut Tx<'_>, name: String) -> StepResult<()> {
-    if !is_own_name(&name) {
+fn free_name(tx: &mut Tx<'_>, name: String) -> StepResult<()> {
+    if !is_valid_node_name(&name) {
         return Err(Refusal::BadPetname { name }.into());
     }
-    if tx.has(&AgentId::of(&name).key(Table::Agents))? {
+    if tx.has(&AgentId::from_name(&name).key(Table::Agents))? {
         return Err(Refusal::AgentNameTaken { name }.into());
     }
 
-    if Agent::all(tx)?.len() >= AGENTS_MAX {
+    if Agent::load_all(tx)?.len() >= AGENTS_MAX {
         return Err(Refusal::TooManyAgents {
             most: AGENTS_MAX as u64,
         }
@@ -299,6 +299,6 @@ fn make_room(tx: &mut Tx<'_>, name: String) -> StepResult<()> {
         return Err(Refusal::AgentNameTaken { name }.into());
     }
 
-    let numbered = free_petname(tx, &name)?;
+    let numbered = find_free_petname(tx, &name)?;
     former.rename(tx, &numbered)
 }

@@ -34,19 +34,19 @@ fn hash_of([english, french]: [&str; 2]) -> Hash {
 
 /// The hash of the built-in agreement.
 #[must_use]
-pub fn built_in() -> Hash {
+pub fn built_in_hash() -> Hash {
     hash_of([BUILT_IN_EN, BUILT_IN_FR])
 }
 
 /// The hash of the built-in agreement of a grant that names recipients.
 #[must_use]
-pub fn with_recipients() -> Hash {
+pub fn with_recipients_hash() -> Hash {
     hash_of(WITH_RECIPIENTS)
 }
 
 /// The English and the French text of the agreement with this hash, if it is a built-in one.
 #[must_use]
-pub fn texts(hash: &Hash) -> Option<[&'static str; 2]> {
+pub fn find_texts(hash: &Hash) -> Option<[&'static str; 2]> {
     [[BUILT_IN_EN, BUILT_IN_FR], WITH_RECIPIENTS]
         .into_iter()
         .find(|texts| hash_of(*texts) == *hash)
@@ -55,5 +55,5 @@ pub fn texts(hash: &Hash) -> Option<[&'static str; 2]> {
 /// Whether this is one of the two agreements that nobody signs.
 #[must_use]
 pub fn is_built_in(hash: &Hash) -> bool {
-    texts(hash).is_some()
+    find_texts(hash).is_some()
 }

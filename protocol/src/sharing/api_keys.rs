@@ -11,9 +11,9 @@ use crate::{
         codec::Coded, id::id, limits::NAME_MAX_BYTES, purpose::Purpose, refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, unreviewed::Unreviewed},
+    peer::{subject, unreviewed::Unreviewed},
     step::{
-        shared::{self, Sort, UNREADABLE},
+        shared::{self, SharedKind, UNREADABLE},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -25,7 +25,7 @@ use crate::{
 /// them all.
 const KEYS_MAX: usize = 256;
 /// A key's last use is written at most this often, so that a call costs no commit.
-const USE_NOTED_EVERY: Duration = Duration::from_secs(600);
+const LAST_USE_WRITE_INTERVAL: Duration = Duration::from_secs(600);
 
 id!(
     /// One key of the gateway. The id is no secret.
@@ -38,7 +38,7 @@ pub struct SecretHash([u8; 32]);
 impl SecretHash {
     /// Hashes a secret. Secrets are 256 random bits, so a slow hash would add nothing.
     #[must_use]
-    pub fn of(secret: &[u8]) -> Self {
+    pub fn from_secret(secret: &[u8]) -> Self {
         Self(allod_crypto::sha256(&[b"allod/api-key/1", secret]))
     }
 }
@@ -67,7 +67,7 @@ pub enum Scope {
 }
 
 impl Scope {
-    const WORDS: [(&str, Self); 8] = [
+    const KEYWORDS: [(&str, Self); 8] = [
         ("connect", Self::Connect),
         ("ask", Self::Ask),
         ("feed", Self::Feed),
@@ -80,8 +80,8 @@ impl Scope {
 
     /// The scope's keyword, without the purpose.
     #[must_use]
-    pub fn word(&self) -> &'static str {
-        Self::WORDS
+    pub fn keyword(&self) -> &'static str {
+        Self::KEYWORDS
             .into_iter()
             .find(|(_, scope)| scope == self)
             .map_or("read", |(word, _)| word)
@@ -92,7 +92,7 @@ impl fmt::Display for Scope {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Read(purpose) => write!(f, "read:{purpose}"),
-            other => f.write_str(other.word()),
+            other => f.write_str(other.keyword()),
         }
     }
 }
@@ -111,7 +111,7 @@ impl FromStr for Scope {
             return Ok(Self::Read(purpose));
         }
 
-        match Self::WORDS.into_iter().find(|(word, _)| *word == text) {
+        match Self::KEYWORDS.into_iter().find(|(word, _)| *word == text) {
             Some((_, scope)) => Ok(scope),
             None => Err(Refusal::BadScope {
                 word: truncated(text),
@@ -157,8 +157,8 @@ impl ApiKey {
     }
 
     /// Validates the key, and stores it under the hash of its secret.
-    pub(crate) fn add(mut self, tx: &mut Tx<'_>, hash: SecretHash) -> StepResult<Self> {
-        about::require_company(tx)?;
+    pub(crate) fn insert(mut self, tx: &mut Tx<'_>, hash: SecretHash) -> StepResult<Self> {
+        subject::require_company(tx)?;
         if !(1..=NAME_MAX_BYTES).contains(&self.name.len())
             || self.name.chars().any(char::is_control)
         {
@@ -178,7 +178,7 @@ impl ApiKey {
             return Err(Refusal::BadEnd {}.into());
         }
 
-        if rows(tx)?.len() >= KEYS_MAX {
+        if load_rows(tx)?.len() >= KEYS_MAX {
             return Err(Refusal::TooManyKeys {
                 most: KEYS_MAX as u64,
             }
@@ -188,33 +188,33 @@ impl ApiKey {
         self.scopes.sort();
         self.scopes.dedup();
         tx.put(&Key::api_key(hash.0), &self);
-        SHARED.changed(tx, &shared_id(&Key::api_key(hash.0)));
+        SHARED.note_changed(tx, &shared_id(&Key::api_key(hash.0)));
         Ok(self)
     }
 }
 
-fn rows(tx: &Tx<'_>) -> StoreResult<Vec<(Key, ApiKey)>> {
+fn load_rows(tx: &Tx<'_>) -> StoreResult<Vec<(Key, ApiKey)>> {
     tx.scan_all(&Key::table(Table::ApiKeys))
 }
 
 /// Loads all keys, sorted by name.
-pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
-    let mut keys: Vec<_> = rows(tx)?.into_iter().map(|(_, key)| key).collect();
+pub(crate) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
+    let mut keys: Vec<_> = load_rows(tx)?.into_iter().map(|(_, key)| key).collect();
     keys.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
     Ok(keys)
 }
 
 fn remove(tx: &mut Tx<'_>, row_key: &Key) {
     tx.delete(row_key);
-    SHARED.changed(tx, &shared_id(row_key));
+    SHARED.note_changed(tx, &shared_id(row_key));
 }
 
 /// All shards of a company have the same keys, each with its own last use.
-pub(crate) const SHARED: Sort = Sort {
-    word: "key",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "key",
     rank: 20,
     ids: |tx| {
-        Ok(rows(tx)?
+        Ok(load_rows(tx)?
             .iter()
             .map(|(row_key, _)| shared_id(row_key))
             .collect())
@@ -225,7 +225,7 @@ pub(crate) const SHARED: Sort = Sort {
 
 /// Encodes a key for the other shards, without its last use.
 fn read_shared(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
-    let Some(row_key) = shared_place(id) else {
+    let Some(row_key) = parse_shared_id(id) else {
         return Ok(None);
     };
     let Some(mut key) = tx.get::<ApiKey>(&row_key)? else {
@@ -244,19 +244,19 @@ fn shared_id(row_key: &Key) -> String {
 }
 
 /// The inverse of [`shared_id`].
-fn shared_place(id: &str) -> Option<Key> {
+fn parse_shared_id(id: &str) -> Option<Key> {
     let half = |digits| u128::from_str_radix(digits, 16).ok().map(u128::to_be_bytes);
     let (first, second) = id.split_at_checked(32)?;
     Some(
         Key::table(Table::ApiKeys)
-            .and(&half(first)?)
-            .and(&half(second)?),
+            .join(&half(first)?)
+            .join(&half(second)?),
     )
 }
 
 /// Applies another shard's version of a key. `None` means that it was removed.
 fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    let row_key = shared_place(id).ok_or(UNREADABLE)?;
+    let row_key = parse_shared_id(id).ok_or(UNREADABLE)?;
     let Some(key) = bytes.map(shared::decode::<ApiKey>).transpose()? else {
         tx.delete(&row_key);
         return Ok(());
@@ -274,8 +274,8 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
 }
 
 /// Removes the keys of a system.
-pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
-    for (row_key, _) in rows(tx)?
+pub(crate) fn remove_keys_of_system(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
+    for (row_key, _) in load_rows(tx)?
         .iter()
         .filter(|(_, key)| key.system.as_deref() == Some(system))
     {
@@ -285,8 +285,8 @@ pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
 }
 
 /// The systems that have an unexpired key with this scope.
-pub(crate) fn systems_with(tx: &Tx<'_>, scope: &Scope) -> StoreResult<Vec<String>> {
-    let keys = rows(tx)?.into_iter().map(|(_, key)| key);
+pub(crate) fn systems_with_scope(tx: &Tx<'_>, scope: &Scope) -> StoreResult<Vec<String>> {
+    let keys = load_rows(tx)?.into_iter().map(|(_, key)| key);
     Ok(keys
         .filter(|key| key.scopes.contains(scope) && key.is_valid_at(tx.wall()))
         .filter_map(|key| key.system)
@@ -301,8 +301,8 @@ impl Task for ListKeys {
     type Output = Vec<ApiKey>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<ApiKey>> {
-        about::require_company(tx)?;
-        Ok(all(tx)?)
+        subject::require_company(tx)?;
+        Ok(load_all(tx)?)
     }
 }
 
@@ -315,11 +315,11 @@ impl Task for RemoveKey {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
-        about::require_company(tx)?;
+        subject::require_company(tx)?;
 
         let Self(name) = self;
         let may_be_id = name.len() > KeyId::PREFIX.len();
-        let mut matches = rows(tx)?;
+        let mut matches = load_rows(tx)?;
         matches
             .retain(|(_, key)| key.name == name || (may_be_id && key.id.long().starts_with(&name)));
         if matches.len() > 1 {
@@ -355,13 +355,13 @@ impl Task for UseKey {
         let mut key = stored
             .filter(|key| key.is_valid_at(now))
             .ok_or(Refusal::Unauthorized {})?;
-        if Unreviewed::of(tx)?.has(key.id) {
+        if Unreviewed::load_or_default(tx)?.contains(key.id) {
             return Err(Refusal::Unauthorized {}.into());
         }
 
         let was_noted_recently = key
             .last_use
-            .is_some_and(|last| (last..last.after(USE_NOTED_EVERY)).contains(&now));
+            .is_some_and(|last| (last..last.after(LAST_USE_WRITE_INTERVAL)).contains(&now));
         if !was_noted_recently {
             key.last_use = Some(now);
             tx.put(&row_key, &key);

@@ -21,8 +21,8 @@ use crate::{
     peer::{
         arrival::{Arrival, PlannedAsk},
         budget::{self, Budget},
-        case::{Case, Shelf},
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        case::{Case, CaseTable},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
     },
@@ -33,8 +33,8 @@ use crate::{
     },
     step::{
         command::{
-            AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, NodeKind, PeerState,
-            Recipient, WatchEvent,
+            AskDirection, AskState, AskView, Direction, Lending, Mode, NodeKind, PairingAsk,
+            PeerState, Recipient, WatchEvent,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -43,7 +43,7 @@ use crate::{
     wire::{
         body::{Answered, AskEnd, Asked},
         extras::{AskTerms, Clause, Extras},
-        statement::{ASK, Open},
+        statement::{ASK_CASE, OpenCase},
     },
 };
 
@@ -82,7 +82,7 @@ pub struct Ask {
     pub terms: Option<AskTerms>,
     /// The id that people see. It differs from `id` only if the peer chose an id that was already
     /// in use here.
-    pub shown: AskId,
+    pub shown_id: AskId,
     /// The shown id of a second grant, which has the computed answers.
     pub answers_grant: Option<GrantId>,
     /// Who else would get some of it.
@@ -99,12 +99,12 @@ impl Ask {
 
     /// Appends the ask to our log, and returns the entry's sequence.
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
-        let extras = Extras::of(self.terms.as_ref())
-            .with_some(recipients::extra(&self.recipients, self.selectors()));
-        log::append_with(tx, peer, &self.said(), &extras, None)
+        let extras = Extras::from_option(self.terms.as_ref())
+            .with_optional(recipients::to_extra(&self.recipients, self.selectors()));
+        log::append_with_extras(tx, peer, &self.to_body(), &extras, None)
     }
 
-    fn said(&self) -> Asked {
+    fn to_body(&self) -> Asked {
         Asked {
             ask: self.id,
             required: self.required.clone(),
@@ -119,7 +119,7 @@ impl Ask {
 
     /// The ask as it is shown. Nobody can answer it once its relationship is closed, so it then
     /// counts as withdrawn.
-    pub(crate) fn shown_in(self, relationship: PeerState) -> Self {
+    pub(crate) fn effective_in(self, relationship: PeerState) -> Self {
         if relationship == PeerState::Closed && !self.is_over() {
             Self {
                 state: AskState::Withdrawn,
@@ -144,7 +144,7 @@ impl Ask {
 
         AskView {
             recipients: self.recipients.clone(),
-            ask: self.shown.to_string(),
+            ask: self.shown_id.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
             selectors: required.chain(optional).collect(),
@@ -177,7 +177,7 @@ fn count_open(
     relationship: RelationshipId,
     direction: AskDirection,
 ) -> StoreResult<usize> {
-    Ok(Ask::open_with(tx, relationship)?
+    Ok(Ask::load_open_with(tx, relationship)?
         .iter()
         .filter(|ask| ask.direction == direction)
         .count())
@@ -188,7 +188,7 @@ fn count_open(
 /// # Errors
 /// [`StepError::Refused`] if the terms are invalid, a text is too long, or too many asks to this
 /// peer are open.
-pub fn ask(
+pub fn create(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     lending: &Lending,
@@ -196,36 +196,36 @@ pub fn ask(
     reason: Option<&str>,
     benefit: Option<&str>,
 ) -> StepResult<(Ask, u64)> {
-    let asking = Asking {
+    let asking = PairingAsk {
         required: lending.selectors.clone(),
         optional: optional.to_vec(),
         purpose: lending.purpose.clone(),
         reason: reason.map(str::to_owned),
         benefit: benefit.map(str::to_owned),
         until: lending.until,
-        lasts: None,
+        duration: None,
         mode: lending.mode,
         terms: lending.terms.clone(),
     };
     let planned = plan(tx, asking, tx.wall())?;
-    pose(tx, relationship, planned)
+    send_planned(tx, relationship, planned)
 }
 
 /// Validates an ask that may be sent as late as `latest`, and resolves the name of its terms.
-pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult<PlannedAsk> {
-    let Asking {
+pub(crate) fn plan(tx: &Tx<'_>, asking: PairingAsk, latest: Timestamp) -> StepResult<PlannedAsk> {
+    let PairingAsk {
         required,
         optional,
         purpose,
         reason,
         benefit,
         until,
-        lasts,
+        duration: lasts,
         mode,
         terms,
     } = asking;
     let all: Vec<Selector> = required.iter().chain(&optional).cloned().collect();
-    check_terms(&all, end_of(until, lasts, latest), None, latest)?;
+    check_terms(&all, earliest_end(until, lasts, latest), None, latest)?;
     if mode == Mode::Give {
         return Err(Refusal::GiftAsked {}.into());
     }
@@ -234,12 +234,12 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult
     let benefit = benefit.unwrap_or_default();
     Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
     Refusal::check_length("benefit", &benefit, TEXT_MAX_BYTES)?;
-    if terms.is_some() && !crate::peer::about::is_companys(tx)? {
+    if terms.is_some() && !crate::peer::subject::is_company(tx)? {
         return Err(Refusal::OnlyCompaniesAccept {}.into());
     }
 
     let clauses = terms
-        .map(|name| sets::named(tx, &name))
+        .map(|name| sets::load(tx, &name))
         .transpose()?
         .map(|set| set.clauses);
     Ok(PlannedAsk {
@@ -249,14 +249,14 @@ pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult
         reason,
         benefit,
         until,
-        lasts,
+        duration: lasts,
         mode,
         clauses,
     })
 }
 
 /// A planned ask as people see it. Its terms are named by their code, or as `own`.
-pub(crate) fn shown(planned: PlannedAsk) -> Asking {
+pub(crate) fn describe_planned(planned: PlannedAsk) -> PairingAsk {
     let PlannedAsk {
         required,
         optional,
@@ -264,7 +264,7 @@ pub(crate) fn shown(planned: PlannedAsk) -> Asking {
         reason,
         benefit,
         until,
-        lasts,
+        duration: lasts,
         mode,
         clauses,
     } = planned;
@@ -272,21 +272,25 @@ pub(crate) fn shown(planned: PlannedAsk) -> Asking {
     let reason = non_empty(&reason);
     let benefit = non_empty(&benefit);
     let terms = clauses.as_deref().map(terms_label);
-    Asking {
+    PairingAsk {
         required,
         optional,
         purpose,
         reason,
         benefit,
         until,
-        lasts,
+        duration: lasts,
         mode,
         terms,
     }
 }
 
 /// The earlier of `until` and the time at which `lasts` has passed.
-fn end_of(until: Option<Timestamp>, lasts: Option<Duration>, now: Timestamp) -> Option<Timestamp> {
+fn earliest_end(
+    until: Option<Timestamp>,
+    lasts: Option<Duration>,
+    now: Timestamp,
+) -> Option<Timestamp> {
     until
         .into_iter()
         .chain(lasts.map(|lasts| now.after(lasts)))
@@ -295,12 +299,12 @@ fn end_of(until: Option<Timestamp>, lasts: Option<Duration>, now: Timestamp) -> 
 
 /// Sends the ask that came with an invitation, once the peer has acknowledged our `Paired`. Until
 /// then its person can still break off, and the relationship would be erased.
-pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let mut arrival = Arrival::of(tx, peer.id)?;
+pub(crate) fn send_invitation_ask(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    let mut arrival = Arrival::load_or_default(tx, peer.id)?;
     let Some(planned) = arrival.ask.take() else {
         return Ok(());
     };
-    if peer.state != PeerState::Paired || log::own(tx, peer)?.acknowledged == 0 {
+    if peer.state != PeerState::Paired || log::load_own(tx, peer)?.acknowledged == 0 {
         return Ok(());
     }
 
@@ -309,7 +313,7 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         return Ok(());
     }
 
-    match tx.attempt(|tx| pose(tx, peer, planned)) {
+    match tx.with_savepoint(|tx| send_planned(tx, peer, planned)) {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
         Err(error) => Err(error),
@@ -317,7 +321,7 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
 }
 
 /// Sends a validated ask to one peer. Returns the ask and the sequence of its log entry.
-pub(crate) fn pose(
+pub(crate) fn send_planned(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     planned: PlannedAsk,
@@ -338,14 +342,14 @@ pub(crate) fn pose(
     }
 
     let id = AskId::random(tx.rng);
-    let our_recipients = recipients::ours(tx, planned.purpose.as_str())?;
+    let our_recipients = recipients::load_for_purpose(tx, planned.purpose.as_str())?;
     let mut ask = Ask {
-        recipients: recipients::of_selectors(
+        recipients: recipients::narrow_to_selectors(
             &our_recipients,
             planned.required.iter().chain(&planned.optional),
         ),
         id,
-        shown: id,
+        shown_id: id,
         relationship: relationship.id,
         direction: AskDirection::Out,
         required: planned.required,
@@ -353,60 +357,62 @@ pub(crate) fn pose(
         purpose: planned.purpose,
         reason: planned.reason,
         benefit: planned.benefit,
-        until: end_of(planned.until, planned.lasts, tx.wall()),
+        until: earliest_end(planned.until, planned.duration, tx.wall()),
         mode: planned.mode,
         at: tx.wall(),
         state: AskState::Open,
         end_reason: String::new(),
         grant: None,
         answers_grant: None,
-        terms: planned.clauses.map(|clauses| sets::salted(tx, clauses)),
+        terms: planned
+            .clauses
+            .map(|clauses| sets::with_random_salt(tx, clauses)),
     };
     let sequence = ask.send(tx, relationship)?;
-    ask.begin(tx)?;
+    ask.insert(tx)?;
     Ok((ask, sequence))
 }
 
-fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
-    tx.happened(WatchEvent {
+fn emit_event(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static str) {
+    tx.notify_watchers(WatchEvent {
         peer: Some(relationship.petname.clone()),
         grant: ask.grant.map(|grant| grant.to_string()),
-        ask: Some(ask.shown.to_string()),
+        ask: Some(ask.shown_id.to_string()),
         selectors: ask.selectors().map(ToString::to_string).collect(),
         ..WatchEvent::new(event, tx.wall())
     });
 }
 
 /// Finds an open incoming ask by a prefix of its id.
-pub(crate) fn open_to_us(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask> {
-    let ask = Ask::named(tx, id_prefix)?;
+pub(crate) fn find_open_incoming(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask> {
+    let ask = Ask::find_by_prefix(tx, id_prefix)?;
     if ask.direction != AskDirection::In {
         return Err(Refusal::OwnAsk {
-            id: ask.shown.to_string(),
+            id: ask.shown_id.to_string(),
         }
         .into());
     }
-    is_open(ask)
+    require_open(ask)
 }
 
 /// Finds an open outgoing ask by a prefix of its id.
-pub(crate) fn open_of_ours(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask> {
-    let ask = Ask::named(tx, id_prefix)?;
+pub(crate) fn find_open_outgoing(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask> {
+    let ask = Ask::find_by_prefix(tx, id_prefix)?;
     if ask.direction != AskDirection::Out {
         return Err(Refusal::NotOwnAsk {
-            id: ask.shown.to_string(),
+            id: ask.shown_id.to_string(),
         }
         .into());
     }
-    is_open(ask)
+    require_open(ask)
 }
 
-fn is_open(ask: Ask) -> StepResult<Ask> {
+fn require_open(ask: Ask) -> StepResult<Ask> {
     if ask.state == AskState::Open {
         Ok(ask)
     } else {
         Err(Refusal::AskIsOver {
-            id: ask.shown.to_string(),
+            id: ask.shown_id.to_string(),
             state: ask.state.as_str().to_owned(),
         }
         .into())
@@ -423,7 +429,7 @@ pub fn end(
 ) -> StepResult<u64> {
     let reason = reason.unwrap_or_default().to_owned();
     Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
-    ask.state = ended(end);
+    ask.state = state_after(end);
     reason.clone_into(&mut ask.end_reason);
     ask.save(tx);
 
@@ -435,7 +441,7 @@ pub fn end(
     log::append(tx, relationship, &body, None)
 }
 
-fn ended(end: AskEnd) -> AskState {
+fn state_after(end: AskEnd) -> AskState {
     match end {
         AskEnd::Declined => AskState::Declined,
         AskEnd::Withdrawn => AskState::Withdrawn,
@@ -443,7 +449,7 @@ fn ended(end: AskEnd) -> AskState {
 }
 
 /// Marks an ask as answered by a grant, on either side.
-pub(crate) fn answered_by(
+pub(crate) fn mark_answered(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     ask: AskId,
@@ -462,16 +468,18 @@ pub(crate) fn answered_by(
         .map(|lent| lent.selector.clone())
         .collect();
     match ask.state {
-        AskState::Open => ask.grant = Some(grant.shown),
+        AskState::Open => ask.grant = Some(grant.shown_id),
         // Computed answers come in a second grant, which adds to the first.
-        AskState::Partly if ask.answers_grant.is_none() && Mode::usual_for(&lent) == Mode::Once => {
-            let first = Grant::open_with(tx, relationship.id)?
+        AskState::Partly
+            if ask.answers_grant.is_none() && Mode::default_for(&lent) == Mode::Once =>
+        {
+            let first = Grant::load_open_with(tx, relationship.id)?
                 .into_iter()
-                .find(|open| Some(open.shown) == ask.grant);
+                .find(|open| Some(open.shown_id) == ask.grant);
             if let Some(first) = first {
                 lent.extend(first.selectors.into_iter().map(|lent| lent.selector));
             }
-            ask.answers_grant = Some(grant.shown);
+            ask.answers_grant = Some(grant.shown_id);
         }
         _ => return Ok(()),
     }
@@ -483,17 +491,17 @@ pub(crate) fn answered_by(
     };
     ask.save(tx);
     if ask.answers_grant.is_none() {
-        tell(tx, relationship, &ask, "answered");
+        emit_event(tx, relationship, &ask, "answered");
     }
     Ok(())
 }
 
 impl Case for Ask {
     type Id = AskId;
-    const TYPE: u16 = ASK;
-    const OUTLIVES: bool = false;
+    const TYPE: u16 = ASK_CASE;
+    const OUTLIVES_RELATIONSHIP: bool = false;
 
-    fn prefix(shelf: Shelf) -> Key {
+    fn key_prefix(shelf: CaseTable) -> Key {
         Key::table([Table::Asks, Table::EndedAsks, Table::AskIds][shelf as usize])
     }
 
@@ -501,8 +509,8 @@ impl Case for Ask {
         (self.relationship, self.id)
     }
 
-    fn show_as(&mut self, id: AskId) {
-        self.shown = id;
+    fn set_shown_id(&mut self, id: AskId) {
+        self.shown_id = id;
     }
 
     fn is_ours(&self) -> bool {
@@ -517,23 +525,23 @@ impl Case for Ask {
         Refusal::NoSuchAsk { id: id.to_owned() }
     }
 
-    fn due(&self) -> Option<Timestamp> {
+    fn deadline(&self) -> Option<Timestamp> {
         None
     }
 
-    fn overdue(self, _: &Relationship, _: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline(self, _: &Relationship, _: &mut Tx<'_>) -> StepResult<()> {
         Ok(())
     }
 
-    fn state(&self) -> Vec<(u16, u32)> {
+    fn stated_state(&self) -> Vec<(u16, u32)> {
         Vec::new()
     }
 
     /// Resends an ask that a restored peer lost. Any other ask that the peer does not know has been
     /// answered or forgotten there, so it is marked as withdrawn.
-    fn resume(
+    fn reconcile(
         mut self,
-        theirs: Option<&Open>,
+        theirs: Option<&OpenCase>,
         peer: &Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
@@ -557,10 +565,10 @@ impl Case for Ask {
 
 impl EntryHandler for Asked {
     type Row = ();
-    const LINES: Lines = &[("log-asked", &["selectors", "purpose"])];
+    const LINES: LogMessages = &[("log-asked", &["selectors", "purpose"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         // A linked device may request revocations, but never grants.
         let is_allowed =
             !tx.has(&Key::device(peer.id))? && Ask::find(tx, peer.id, self.ask)?.is_none();
@@ -591,12 +599,12 @@ impl EntryHandler for Asked {
             entry.extras().get()
         };
         let mut ask = Ask {
-            recipients: recipients::heard(
+            recipients: recipients::from_extra(
                 listed_recipients,
                 body.required.iter().chain(&body.optional),
             ),
             id: body.ask,
-            shown: body.ask,
+            shown_id: body.ask,
             relationship: peer.id,
             direction: AskDirection::In,
             required: body.required,
@@ -616,7 +624,7 @@ impl EntryHandler for Asked {
 
         // An older release asks for a computed answer as for any field. The person is shown the
         // mode in which it would really be lent.
-        if Mode::usual_for(ask.selectors()) == Mode::Once
+        if Mode::default_for(ask.selectors()) == Mode::Once
             && peer.their_profile.kind != NodeKind::Agent
         {
             ask.mode = Mode::Once;
@@ -629,13 +637,13 @@ impl EntryHandler for Asked {
             return Ok(());
         }
 
-        ask.begin(tx)?;
-        tell(tx, peer, &ask, "asked");
-        tx.note(Note::Asked(peer.id, ask.id));
+        ask.insert(tx)?;
+        emit_event(tx, peer, &ask, "asked");
+        tx.note(Note::AskReceived(peer.id, ask.id));
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new("log-asked")
             .selectors(&self.required)
             .selectors(&self.optional)
@@ -646,27 +654,27 @@ impl EntryHandler for Asked {
 /// Whether a selector names something that nobody may ask for.
 fn is_never_lent(selector: &Selector) -> bool {
     selector.kind().is_reserved()
-        || selector.names_one_companys_record()
-        || ComputedAnswer::named_by(selector) == Err(Refusal::AnswersByName {})
+        || selector.names_only_for_record()
+        || ComputedAnswer::from_selector(selector) == Err(Refusal::AnswersByName {})
 }
 
 /// The bytes that storing a received ask costs its sender's budget.
 fn budget_weight(ask: &Ask) -> u64 {
     let terms_bytes = match &ask.terms {
-        Some(terms) => Extras::of(Some(terms)).behind(Vec::new()).len(),
+        Some(terms) => Extras::from_option(Some(terms)).append_to(Vec::new()).len(),
         None => 0,
     };
-    budget::weight(ask.selectors(), &[&ask.reason, &ask.benefit])
+    budget::cost_bytes(ask.selectors(), &[&ask.reason, &ask.benefit])
         + terms_bytes as u64
         + recipients::weight(&ask.recipients)
 }
 
 impl EntryHandler for Answered {
     type Row = Ask;
-    const LINES: Lines = &[("log-declined", &["ask"]), ("log-withdrawn", &["ask"])];
+    const LINES: LogMessages = &[("log-declined", &["ask"]), ("log-withdrawn", &["ask"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Ask>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Ask>> {
         // The peer can only decline our asks, and only withdraw its own.
         let ask = Ask::find(tx, peer.id, self.ask)?;
         Ok(ask.filter(|ask| !ask.is_over() && ask.is_ours() == (self.end == AskEnd::Declined)))
@@ -678,7 +686,7 @@ impl EntryHandler for Answered {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        ask.state = ended(entry.body().end);
+        ask.state = state_after(entry.body().end);
         entry.body().reason.clone_into(&mut ask.end_reason);
         ask.save(tx);
         let event = if ask.state == AskState::Declined {
@@ -686,14 +694,14 @@ impl EntryHandler for Answered {
         } else {
             "withdrawn"
         };
-        tell(tx, peer, &ask, event);
+        emit_event(tx, peer, &ask, event);
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let shown = names
-            .case::<Ask>(self.ask)?
-            .map_or(self.ask, |ask| ask.shown);
+            .find_case::<Ask>(self.ask)?
+            .map_or(self.ask, |ask| ask.shown_id);
         let line = match self.end {
             AskEnd::Declined => LogLine::new("log-declined"),
             AskEnd::Withdrawn => LogLine::new("log-withdrawn"),

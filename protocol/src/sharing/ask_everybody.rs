@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{codec::Coded, id::RelationshipId, path::Selector, refusal::Refusal, time::Timestamp},
-    peer::{about, arrival::PlannedAsk, case::Case, relationship::Relationship},
+    peer::{arrival::PlannedAsk, case::Case, relationship::Relationship, subject},
     sharing::{
         agent::Agent,
         ask::{self, Ask},
@@ -16,7 +16,7 @@ use crate::{
         recipients,
     },
     step::{
-        command::{Asking, Mode, PeerState, Recipient},
+        command::{Mode, PairingAsk, PeerState, Recipient},
         job::Job,
         store::StoreResult,
         table::{Key, Table},
@@ -35,7 +35,7 @@ const STEP_MAX_BYTES: usize = 128 << 10;
 /// How many customers are asked, and why the others are not. Those who left or never confirmed are
 /// not counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Recipients {
+pub struct Tally {
     /// They get the ask.
     pub asked: u64,
     /// They already lend all of it for this purpose, apart from optional fields that they chose to
@@ -69,19 +69,19 @@ pub struct Round {
     /// How far it has come.
     pub stage: Stage,
     /// The counts so far.
-    pub tally: Recipients,
+    pub tally: Tally,
     /// The last customer that was considered.
     after: Option<RelationshipId>,
 }
 
 impl Coded for Round {}
 
-fn key() -> Key {
+fn round_key() -> Key {
     Key::meta("ask-everybody")
 }
 
-fn plan(tx: &Tx<'_>, asking: Asking) -> StepResult<PlannedAsk> {
-    about::require_company(tx)?;
+fn plan(tx: &Tx<'_>, asking: PairingAsk) -> StepResult<PlannedAsk> {
+    subject::require_company(tx)?;
     ask::plan(tx, asking, tx.wall())
 }
 
@@ -95,11 +95,11 @@ enum Eligibility {
 }
 
 /// Returns whether this peer is to be asked. A customer who is skipped is counted in `tally`.
-fn is_for(
+fn select_or_count(
     question: &PlannedAsk,
     tx: &Tx<'_>,
     peer: &Relationship,
-    tally: &mut Recipients,
+    tally: &mut Tally,
 ) -> StoreResult<bool> {
     match eligibility(question, tx, peer)? {
         Eligibility::Eligible => return Ok(true),
@@ -116,23 +116,23 @@ fn eligibility(
     tx: &Tx<'_>,
     peer: &Relationship,
 ) -> StoreResult<Eligibility> {
-    if matches!(peer.state, PeerState::Pending | PeerState::Closed) || Agent::is(tx, peer)? {
+    if matches!(peer.state, PeerState::Pending | PeerState::Closed) || Agent::is_agent(tx, peer)? {
         return Ok(Eligibility::NotCustomer);
     }
 
     // A grant or an ask that lacks one of our recipients does not count, since that recipient needs
     // new consent.
-    let our_recipients = recipients::ours(tx, question.purpose.as_str())?;
+    let our_recipients = recipients::load_for_purpose(tx, question.purpose.as_str())?;
     let mut missing = selectors_not_lent(question, tx, peer, &our_recipients)?;
     if missing.is_empty() {
         return Ok(Eligibility::AlreadyLending);
     }
 
-    for ask in Ask::open_with(tx, peer.id)? {
+    for ask in Ask::load_open_with(tx, peer.id)? {
         if ask.is_ours() && ask.purpose == question.purpose {
             let is_asked = |selector: &Selector| {
                 ask.selectors().any(|asked| asked == selector)
-                    && recipients::are_among(&our_recipients, &ask.recipients, selector)
+                    && recipients::are_all_listed(&our_recipients, &ask.recipients, selector)
             };
             missing.retain(|selector| !is_asked(selector));
         }
@@ -140,7 +140,7 @@ fn eligibility(
 
     if missing.is_empty() {
         Ok(Eligibility::AlreadyAsked)
-    } else if peer.state != PeerState::Paired || peer.is_contested_there() {
+    } else if peer.state != PeerState::Paired || peer.is_contested_by_peer() {
         Ok(Eligibility::Unable)
     } else {
         Ok(Eligibility::Eligible)
@@ -158,7 +158,7 @@ fn selectors_not_lent(
     let mut required = question.required.clone();
     let mut optional = question.optional.clone();
 
-    for grant in Grant::open_with(tx, peer.id)? {
+    for grant in Grant::load_open_with(tx, peer.id)? {
         if grant.is_ours()
             || grant.mode == Mode::Give
             || grant.purpose != question.purpose
@@ -172,8 +172,8 @@ fn selectors_not_lent(
                 .selectors
                 .iter()
                 .find(|lent| lent.selector == *selector);
-            lent.is_some_and(|lent| lent.taken_back.is_none())
-                && recipients::are_among(our_recipients, &grant.recipients, selector)
+            lent.is_some_and(|lent| lent.revoked_at.is_none())
+                && recipients::are_all_listed(our_recipients, &grant.recipients, selector)
         };
         required.retain(|selector| !is_lent(selector));
         optional.retain(|selector| !is_lent(selector));
@@ -190,27 +190,27 @@ fn selectors_not_lent(
 /// Counts what a round would do with one page of customers, and writes nothing. The output is the
 /// tally with that page added, and the cursor of the next one.
 #[derive(Clone, Debug)]
-pub struct Count {
+pub struct CountPage {
     /// What would be asked.
-    pub question: Asking,
+    pub question: PairingAsk,
     /// The counts of the earlier pages.
-    pub tally: Recipients,
+    pub tally: Tally,
     /// The cursor that the previous page returned. `None` for the first.
     pub after: Option<RelationshipId>,
 }
 
-impl Task for Count {
-    type Output = (Recipients, Option<RelationshipId>);
+impl Task for CountPage {
+    type Output = (Tally, Option<RelationshipId>);
 
     fn run(mut self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let question = plan(tx, self.question)?;
-        let page = Relationship::page(tx, self.after, COUNTED_AT_ONCE)?;
+        let page = Relationship::load_page(tx, self.after, COUNTED_AT_ONCE)?;
         tx.prefetch(
             [Table::Grants, Table::Asks],
             page.iter().map(|peer| peer.id),
         )?;
         for peer in &page {
-            if is_for(&question, tx, peer, &mut self.tally)? {
+            if select_or_count(&question, tx, peer, &mut self.tally)? {
                 self.tally.asked += 1;
             }
         }
@@ -223,14 +223,17 @@ impl Task for Count {
 /// Begins a round. It is refused for a person, while another runs, and for whatever a single ask is
 /// refused.
 #[derive(Debug)]
-pub struct Begin(pub Asking);
+pub struct BeginRound(pub PairingAsk);
 
-impl Task for Begin {
+impl Task for BeginRound {
     type Output = Round;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Round> {
         let question = plan(tx, self.0)?;
-        if let Some(running) = Last.run(tx)?.filter(|round| round.stage == Stage::Running) {
+        if let Some(running) = LastRound
+            .run(tx)?
+            .filter(|round| round.stage == Stage::Running)
+        {
             return Err(Refusal::StillAskingEverybody {
                 count: running.tally.asked,
             }
@@ -241,10 +244,10 @@ impl Task for Begin {
             question,
             began: tx.wall(),
             stage: Stage::Running,
-            tally: Recipients::default(),
+            tally: Tally::default(),
             after: None,
         };
-        tx.put(&key(), &round);
+        tx.put(&round_key(), &round);
         Job::AskEverybody.start(tx);
         Ok(round)
     }
@@ -252,34 +255,34 @@ impl Task for Begin {
 
 /// The round that runs or ran last, if there was one.
 #[derive(Debug)]
-pub struct Last;
+pub struct LastRound;
 
-impl Task for Last {
+impl Task for LastRound {
     type Output = Option<Round>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Round>> {
-        Ok(tx.get(&key())?)
+        Ok(tx.get(&round_key())?)
     }
 }
 
 /// One step of the job. Returns whether there is more to do.
-pub(crate) fn step(tx: &mut Tx<'_>) -> StepResult<bool> {
-    let Some(mut round) = Last.run(tx)? else {
+pub(crate) fn run_step(tx: &mut Tx<'_>) -> StepResult<bool> {
+    let Some(mut round) = LastRound.run(tx)? else {
         return Ok(false);
     };
 
-    let page = Relationship::page(tx, round.after, ASKED_AT_ONCE)?;
+    let page = Relationship::load_page(tx, round.after, ASKED_AT_ONCE)?;
     tx.prefetch(
         [Table::Grants, Table::Asks, Table::OwnLogs],
         page.iter().map(|peer| peer.id),
     )?;
     for peer in &page {
-        if is_for(&round.question, tx, peer, &mut round.tally)? {
+        if select_or_count(&round.question, tx, peer, &mut round.tally)? {
             ask_and_count(tx, peer, &mut round)?;
         }
 
         round.after = Some(peer.id);
-        let (_, written_bytes) = tx.written();
+        let (_, written_bytes) = tx.write_totals();
         if written_bytes > STEP_MAX_BYTES {
             break;
         }
@@ -289,7 +292,7 @@ pub(crate) fn step(tx: &mut Tx<'_>) -> StepResult<bool> {
         round.stage = Stage::Done;
     }
 
-    tx.put(&key(), &round);
+    tx.put(&round_key(), &round);
     Ok(round.stage == Stage::Running)
 }
 
@@ -300,7 +303,7 @@ fn ask_and_count(tx: &mut Tx<'_>, peer: &Relationship, round: &mut Round) -> Ste
         return Ok(());
     }
 
-    match tx.attempt(|tx| ask::pose(tx, peer, round.question.clone())) {
+    match tx.with_savepoint(|tx| ask::send_planned(tx, peer, round.question.clone())) {
         Ok(_) => round.tally.asked += 1,
         Err(StepError::Refused(_)) => round.tally.unable += 1,
         Err(fault) => return Err(fault),
@@ -310,9 +313,9 @@ fn ask_and_count(tx: &mut Tx<'_>, peer: &Relationship, round: &mut Round) -> Ste
 
 /// Ends the round early, so that asks don't use up the disk space that is reserved for revocations.
 pub(crate) fn stop(tx: &mut Tx<'_>) -> StepResult<()> {
-    if let Some(mut round) = Last.run(tx)? {
+    if let Some(mut round) = LastRound.run(tx)? {
         round.stage = Stage::Stopped;
-        tx.put(&key(), &round);
+        tx.put(&round_key(), &round);
     }
     Ok(())
 }

@@ -1,9 +1,10 @@
 //! The audit trail: who read, downloaded, answered or changed what for a company. It is never sent
 //! to a peer.
 //!
-//! A step only notes its actions, and the engine passes them to [`Audit::keep`] at its end. An
-//! employee's actions are written in that step, as are all downloads and answers. The reads of
-//! programs must cost no commit, so they are buffered in memory for as long as usage counts are.
+//! A step only notes its actions, and the engine passes them to [`AuditBuffer::collect_step`] at
+//! its end. An employee's actions are written in that step, as are all downloads and answers. The
+//! reads of programs must cost no commit, so they are buffered in memory for as long as usage
+//! counts are.
 //!
 //! There is one row for each customer and actor, so nobody can push out another's lines. A full row
 //! merges two old lines rather than dropping one. An index lists the lines by their time, for all
@@ -15,7 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
-        audit::{Actor, ActorKind, Deed, Line, LineView},
+        audit::{Actor, ActorKind, AuditAction, AuditLine, AuditLineView},
         codec::Coded,
         id::RelationshipId,
         limits::{SHORT_TEXT_MAX_BYTES, USED_REPORT_EVERY},
@@ -23,7 +24,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, relationship::Relationship},
+    peer::{relationship::Relationship, subject},
     step::{
         command::{Listing, Page},
         store::StoreResult,
@@ -34,9 +35,9 @@ use crate::{
 };
 
 /// How long a line is retained after its first action.
-const KEPT_FOR: Duration = Duration::from_secs(366 * 86_400);
+const RETENTION: Duration = Duration::from_secs(366 * 86_400);
 /// Actions of one kind within this time share a line.
-const JOINED_WITHIN: Duration = Duration::from_secs(3_600);
+const MERGE_WINDOW: Duration = Duration::from_secs(3_600);
 /// The most lines of one customer and actor. There are fewer kinds of actions, so a full row always
 /// has two lines to merge.
 const LINES_MAX: usize = 32;
@@ -53,25 +54,25 @@ const EVERYBODY: [u8; 16] = [0; 16];
 
 /// What one actor did about one customer, oldest first. No two lines begin at the same time.
 #[derive(Debug, Default, Serialize, Deserialize)]
-struct Row {
+struct AuditRow {
     actor: Actor,
-    lines: Vec<Line>,
+    lines: Vec<AuditLine>,
 }
 
-impl Coded for Row {}
+impl Coded for AuditRow {}
 
-impl Row {
+impl AuditRow {
     /// Adds a line, or merges it into a recent one about the same action and purpose.
-    fn add(&mut self, mut new: Line) {
-        let is_alike = |line: &&mut Line| {
-            let is_recent = (line.from..line.from.after(JOINED_WITHIN)).contains(&new.from);
+    fn add(&mut self, mut new: AuditLine) {
+        let is_alike = |line: &&mut AuditLine| {
+            let is_recent = (line.from..line.from.after(MERGE_WINDOW)).contains(&new.from);
             // Each invoice is named, until the line is full.
-            let has_room = new.deed != Deed::Gave || line.paths.len() < PATHS_MAX;
+            let has_room = new.deed != AuditAction::Gave || line.paths.len() < PATHS_MAX;
             is_recent && has_room && line.deed == new.deed && line.purpose == new.purpose
         };
         match self.lines.iter_mut().rev().find(is_alike) {
-            Some(_) if new.deed.is_of_a_screen() => return,
-            Some(line) => return join(line, new),
+            Some(_) if new.deed.is_screen_view() => return,
+            Some(line) => return merge_into(line, new),
             None => {}
         }
 
@@ -96,14 +97,14 @@ impl Row {
                 .position(|line| line.deed == deed)
             {
                 let removed = self.lines.remove(later);
-                join(&mut self.lines[earlier], removed);
+                merge_into(&mut self.lines[earlier], removed);
                 return;
             }
         }
     }
 
     /// Changes the row of a customer and an actor, and updates the index to match.
-    fn change(tx: &mut Tx<'_>, key: &Key, change: impl FnOnce(&mut Self)) -> StoreResult<()> {
+    fn update(tx: &mut Tx<'_>, key: &Key, change: impl FnOnce(&mut Self)) -> StoreResult<()> {
         let mut row: Self = tx.get(key)?.unwrap_or_default();
         let before = row.lines.clone();
         change(&mut row);
@@ -112,13 +113,15 @@ impl Row {
         }
 
         let parts = [EVERYBODY, name_tag(tx, row.actor.listed_name())];
-        let lacks = |lines: &[Line], line: &Line| lines.iter().all(|other| other.from != line.from);
+        let lacks = |lines: &[AuditLine], line: &AuditLine| {
+            lines.iter().all(|other| other.from != line.from)
+        };
         for part in parts {
             for line in before.iter().filter(|line| lacks(&row.lines, line)) {
-                tx.delete(&Key::audit_order(part).and(&index_suffix(line.from, key)));
+                tx.delete(&Key::audit_order(part).join(&index_suffix(line.from, key)));
             }
             for line in row.lines.iter().filter(|line| lacks(&before, line)) {
-                let index_key = Key::audit_order(part).and(&index_suffix(line.from, key));
+                let index_key = Key::audit_order(part).join(&index_suffix(line.from, key));
                 tx.put_raw(&index_key, Vec::new());
             }
         }
@@ -133,7 +136,7 @@ impl Row {
 }
 
 /// Extends `line` by a later one. The purpose is retained only if both have the same.
-fn join(line: &mut Line, later: Line) {
+fn merge_into(line: &mut AuditLine, later: AuditLine) {
     line.to = line.to.max(later.to);
     line.count = line.count.saturating_add(later.count);
     line.purpose
@@ -156,8 +159,8 @@ fn index_suffix(from: Timestamp, row: &Key) -> Vec<u8> {
 }
 
 /// The key of the row to which a key of the index points.
-fn row_at(index: &Key) -> Key {
-    Key::audit_of(index.sixteen(24).into()).and(&index.last_id())
+fn row_key_of(index: &Key) -> Key {
+    Key::audit_of(index.id_at(24).into()).join(&index.last_id())
 }
 
 /// Notes an action of whoever gave this step's command. It does nothing in other steps, or on a
@@ -165,18 +168,18 @@ fn row_at(index: &Key) -> Key {
 pub(crate) fn note<P: ToString>(
     tx: &mut Tx<'_>,
     person: RelationshipId,
-    deed: Deed,
+    deed: AuditAction,
     purpose: Option<&Purpose>,
     paths: impl IntoIterator<Item = P>,
 ) {
     let Some(actor) = &tx.audit.actor else { return };
-    if !deed.is_of_a_screen() || actor.kind == ActorKind::Login {
+    if !deed.is_screen_view() || actor.kind == ActorKind::Login {
         let paths = paths
             .into_iter()
             .take(PATHS_MAX)
             .map(|path| path.to_string())
             .collect();
-        let line = Line {
+        let line = AuditLine {
             deed,
             from: tx.wall(),
             to: tx.wall(),
@@ -189,29 +192,29 @@ pub(crate) fn note<P: ToString>(
 }
 
 /// Like [`note`], for an action without a purpose or paths.
-pub(crate) fn note_deed(tx: &mut Tx<'_>, person: RelationshipId, deed: Deed) {
+pub(crate) fn note_action(tx: &mut Tx<'_>, person: RelationshipId, deed: AuditAction) {
     note::<String>(tx, person, deed, None, []);
 }
 
 /// Removes all lines about a customer.
 pub(crate) fn erase(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     tx.audit.erased.push(person);
-    tx.keys(&Key::audit_of(person))?
+    tx.scan_keys(&Key::audit_of(person))?
         .iter()
-        .try_for_each(|key| Row::change(tx, key, |row| row.lines.clear()))
+        .try_for_each(|key| AuditRow::update(tx, key, |row| row.lines.clear()))
 }
 
 /// The lines that are buffered in memory.
 #[derive(Debug, Default)]
-pub(crate) struct Audit {
-    waiting: BTreeMap<(RelationshipId, [u8; 16]), Row>,
+pub(crate) struct AuditBuffer {
+    waiting: BTreeMap<(RelationshipId, [u8; 16]), AuditRow>,
     since: Option<Duration>,
 }
 
-impl Audit {
+impl AuditBuffer {
     /// Takes over the lines that a step has noted, and writes them if they are urgent. On a full
     /// disk they stay buffered, so that the step itself needs no space.
-    pub(crate) fn keep(&mut self, tx: &mut Tx<'_>, is_disk_full: bool) -> StoreResult<()> {
+    pub(crate) fn collect_step(&mut self, tx: &mut Tx<'_>, is_disk_full: bool) -> StoreResult<()> {
         let noted = std::mem::take(&mut tx.audit);
         for erased in noted.erased {
             self.waiting.retain(|(person, _), _| *person != erased);
@@ -226,10 +229,10 @@ impl Audit {
         let only_looked = noted
             .lines
             .iter()
-            .all(|(_, line)| matches!(line.deed, Deed::Read | Deed::Searched));
+            .all(|(_, line)| matches!(line.deed, AuditAction::Read | AuditAction::Searched));
         let is_urgent = actor.kind == ActorKind::Login || !only_looked;
         for (person, line) in noted.lines {
-            let new = || Row {
+            let new = || AuditRow {
                 actor: actor.clone(),
                 lines: Vec::new(),
             };
@@ -241,7 +244,7 @@ impl Audit {
 
         self.since.get_or_insert(tx.now.running);
         if (is_urgent && !is_disk_full) || self.waiting.len() >= WAITING_MAX {
-            self.write(tx)
+            self.flush(tx)
         } else {
             Ok(())
         }
@@ -253,7 +256,7 @@ impl Audit {
     }
 
     /// Moves the lines from memory to the store, and removes some that are too old.
-    pub(crate) fn write(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+    pub(crate) fn flush(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.since.take().is_none() {
             return Ok(());
         }
@@ -263,7 +266,7 @@ impl Audit {
 
         tx.prefetch([Table::Audit], waiting.keys().map(|(person, _)| *person))?;
         for ((person, actor), new) in waiting {
-            Row::change(tx, &Key::audit_of(person).and(&actor), |row| {
+            AuditRow::update(tx, &Key::audit_of(person).join(&actor), |row| {
                 row.actor = new.actor;
                 new.lines.into_iter().for_each(|line| row.add(line));
             })?;
@@ -274,11 +277,11 @@ impl Audit {
 
 /// Removes the lines that are too old from the rows of up to `limit` of them.
 fn remove_expired(tx: &mut Tx<'_>, limit: usize) -> StoreResult<()> {
-    let cutoff = tx.wall().before(KEPT_FOR);
+    let cutoff = tx.wall().before(RETENTION);
     let prefix = Key::audit_order(EVERYBODY);
-    let after = prefix.clone().and(&(!cutoff.as_millis()).to_be_bytes());
+    let after = prefix.clone().join(&(!cutoff.as_millis()).to_be_bytes());
     for (index_key, _) in tx.scan_raw(&prefix, Some(&after), limit)? {
-        Row::change(tx, &row_at(&index_key), |row| {
+        AuditRow::update(tx, &row_key_of(&index_key), |row| {
             row.lines.retain(|line| line.from > cutoff)
         })?;
     }
@@ -291,10 +294,10 @@ pub(crate) fn list(
     customer: Option<&str>,
     by: Option<&str>,
     page: &Page,
-) -> StepResult<Listing<LineView>> {
-    about::require_company(tx)?;
+) -> StepResult<Listing<AuditLineView>> {
+    subject::require_company(tx)?;
     let after = match &page.after {
-        Some(cursor) => bytes_of(cursor)?,
+        Some(cursor) => parse_cursor(cursor)?,
         None => Vec::new(),
     };
     let actor_tag = by.map(|name| name_tag(tx, name));
@@ -302,25 +305,25 @@ pub(crate) fn list(
 
     let mut lines = match customer {
         Some(customer) => {
-            let customer = Relationship::named(tx, customer)?.id;
+            let customer = Relationship::resolve(tx, customer)?.id;
             lines_about(tx, customer, actor_tag, &after)?
         }
         None => lines_from_index(tx, actor_tag.unwrap_or(EVERYBODY), &after, limit)?,
     };
-    lines.retain(|stored| stored.line.from > tx.wall().before(KEPT_FOR));
+    lines.retain(|stored| stored.line.from > tx.wall().before(RETENTION));
 
     let mut views = Vec::new();
     for stored in lines.into_iter().take(limit) {
         views.push(stored.into_view(tx)?);
     }
-    Ok(page.cut(views.into_iter(), |view| view.cursor.clone()))
+    Ok(page.collect(views.into_iter(), |view| view.cursor.clone()))
 }
 
 /// A line with the key and the actor of its row.
 struct StoredLine {
     row_key: Key,
     actor: Actor,
-    line: Line,
+    line: AuditLine,
 }
 
 impl StoredLine {
@@ -328,12 +331,12 @@ impl StoredLine {
         index_suffix(self.line.from, &self.row_key)
     }
 
-    fn into_view(self, tx: &Tx<'_>) -> StoreResult<LineView> {
+    fn into_view(self, tx: &Tx<'_>) -> StoreResult<AuditLineView> {
         let person = self.row_key.relationship_id();
         let name = Relationship::find(tx, person)?
             .map(|peer| peer.petname)
             .unwrap_or_default();
-        Ok(LineView {
+        Ok(AuditLineView {
             cursor: self
                 .position()
                 .iter()
@@ -354,7 +357,7 @@ fn lines_about(
     after: &[u8],
 ) -> StoreResult<Vec<StoredLine>> {
     let mut lines = Vec::new();
-    for (row_key, row) in tx.scan_all::<Row>(&Key::audit_of(customer))? {
+    for (row_key, row) in tx.scan_all::<AuditRow>(&Key::audit_of(customer))? {
         if actor_tag.is_some_and(|tag| tag != name_tag(tx, row.actor.listed_name())) {
             continue;
         }
@@ -381,10 +384,10 @@ fn lines_from_index(
 ) -> StoreResult<Vec<StoredLine>> {
     let prefix = Key::audit_order(part);
     let mut lines = Vec::new();
-    for (index_key, _) in tx.scan_raw(&prefix, Some(&prefix.clone().and(after)), limit)? {
-        let row_key = row_at(&index_key);
-        let from = Timestamp::from_millis(!index_key.number(16));
-        let row: Row = tx.get(&row_key)?.unwrap_or_default();
+    for (index_key, _) in tx.scan_raw(&prefix, Some(&prefix.clone().join(after)), limit)? {
+        let row_key = row_key_of(&index_key);
+        let from = Timestamp::from_millis(!index_key.u64_at(16));
+        let row: AuditRow = tx.get(&row_key)?.unwrap_or_default();
         if let Some(line) = row.lines.into_iter().find(|line| line.from == from) {
             lines.push(StoredLine {
                 row_key,
@@ -397,7 +400,7 @@ fn lines_from_index(
 }
 
 /// Decodes a hexadecimal cursor into a position in the index.
-fn bytes_of(cursor: &str) -> Result<Vec<u8>, Refusal> {
+fn parse_cursor(cursor: &str) -> Result<Vec<u8>, Refusal> {
     const BYTES: usize = 8 + 16 + 16;
     let byte = |at: usize| u8::from_str_radix(cursor.get(2 * at..2 * at + 2)?, 16).ok();
     (0..BYTES)
@@ -408,13 +411,13 @@ fn bytes_of(cursor: &str) -> Result<Vec<u8>, Refusal> {
 
 /// Records that its caller makes an export or a backup.
 #[derive(Debug)]
-pub struct Exported;
+pub struct RecordExport;
 
-impl Task for Exported {
+impl Task for RecordExport {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        note_deed(tx, NOBODY, Deed::Exported);
+        note_action(tx, NOBODY, AuditAction::Exported);
         Ok(())
     }
 }
@@ -422,14 +425,14 @@ impl Task for Exported {
 /// Records that an employee is shown the company's own records about these customers. `None` stands
 /// for records about nobody in particular, or about customers who have not connected.
 #[derive(Debug)]
-pub struct Viewed(pub Vec<Option<RelationshipId>>);
+pub struct RecordView(pub Vec<Option<RelationshipId>>);
 
-impl Task for Viewed {
+impl Task for RecordView {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for customer in self.0 {
-            note_deed(tx, customer.unwrap_or(NOBODY), Deed::Viewed);
+            note_action(tx, customer.unwrap_or(NOBODY), AuditAction::Viewed);
         }
         Ok(())
     }
@@ -438,14 +441,14 @@ impl Task for Viewed {
 /// Records an act of an employee that gave the engine no command: a change of a setting, or an
 /// attempt that was refused.
 #[derive(Debug)]
-pub struct Attempted {
+pub struct RecordAttempt {
     /// The name of the operation.
     pub operation: String,
     /// Whether it was refused, and so changed nothing.
     pub was_refused: bool,
 }
 
-impl Task for Attempted {
+impl Task for RecordAttempt {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
@@ -457,9 +460,9 @@ impl Task for Attempted {
             .is_some_and(|actor| actor.kind == ActorKind::Login)
         {
             let deed = if self.was_refused {
-                Deed::Refused
+                AuditAction::Refused
             } else {
-                Deed::Changed
+                AuditAction::Changed
             };
             note(tx, NOBODY, deed, None, [self.operation]);
         }
@@ -470,13 +473,13 @@ impl Task for Attempted {
 /// Records that its caller searches what is lent for a purpose. Even the number of matches tells
 /// something.
 #[derive(Debug)]
-pub struct Searched(pub Purpose);
+pub struct RecordSearch(pub Purpose);
 
-impl Task for Searched {
+impl Task for RecordSearch {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        note::<String>(tx, NOBODY, Deed::Searched, Some(&self.0), []);
+        note::<String>(tx, NOBODY, AuditAction::Searched, Some(&self.0), []);
         Ok(())
     }
 }
@@ -486,36 +489,37 @@ mod tests {
     use super::*;
     use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
 
-    fn read(audit: &mut Audit, tx: &mut Tx<'_>, person: RelationshipId, kind: ActorKind) {
+    fn read(audit: &mut AuditBuffer, tx: &mut Tx<'_>, person: RelationshipId, kind: ActorKind) {
         tx.audit.actor = Some(Actor {
             kind,
             id: [kind as u8; 16],
             name: "Léa".to_owned(),
             operation: None,
         });
-        note(tx, person, Deed::Read, None, ["contact/me/city"]);
-        audit.keep(tx, false).unwrap();
+        note(tx, person, AuditAction::Read, None, ["contact/me/city"]);
+        audit.collect_step(tx, false).unwrap();
     }
 
     fn rows(tx: &Tx<'_>) -> [usize; 2] {
-        [Table::Audit, Table::AuditOrder].map(|table| tx.keys(&Key::table(table)).unwrap().len())
+        [Table::Audit, Table::AuditOrder]
+            .map(|table| tx.scan_keys(&Key::table(table)).unwrap().len())
     }
 
     #[test]
     fn many_reads_push_out_no_line_and_lose_no_count_and_all_go_after_a_year() {
         let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         ours.sees(|tx| {
-            let mut audit = Audit::default();
+            let mut audit = AuditBuffer::default();
             let person = peers[0].ours;
-            tx.now.wall = tx.wall().after(KEPT_FOR);
+            tx.now.wall = tx.wall().after(RETENTION);
             let began = tx.wall();
             for _ in 0..200 {
                 read(&mut audit, tx, person, ActorKind::Login);
-                tx.now.wall = tx.wall().after(JOINED_WITHIN / 2);
+                tx.now.wall = tx.wall().after(MERGE_WINDOW / 2);
             }
 
             let lines = tx
-                .rows::<Row>(&Key::audit_of(person))
+                .scan_values::<AuditRow>(&Key::audit_of(person))
                 .unwrap()
                 .remove(0)
                 .lines;
@@ -528,7 +532,7 @@ mod tests {
             );
             assert_eq!(rows(tx), [1, 2 * LINES_MAX]);
 
-            tx.now.wall = tx.wall().after(KEPT_FOR);
+            tx.now.wall = tx.wall().after(RETENTION);
             read(&mut audit, tx, NOBODY, ActorKind::Login);
             assert_eq!(
                 (rows(tx), tx.has_any(&Key::audit_of(person)).unwrap()),
@@ -541,14 +545,14 @@ mod tests {
     fn an_erasure_also_takes_the_lines_that_wait_in_memory() {
         let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         ours.sees(|tx| {
-            let mut audit = Audit::default();
+            let mut audit = AuditBuffer::default();
             let person = peers[0].ours;
             read(&mut audit, tx, person, ActorKind::Login);
             read(&mut audit, tx, person, ActorKind::Key);
             assert_eq!((rows(tx), audit.waiting.len()), ([1, 2], 1));
             erase(tx, person).unwrap();
-            audit.keep(tx, false).unwrap();
-            audit.write(tx).unwrap();
+            audit.collect_step(tx, false).unwrap();
+            audit.flush(tx).unwrap();
             assert_eq!(rows(tx), [0, 0]);
         });
     }

@@ -6,12 +6,12 @@ use allod_crypto::{Domain, ExtractedKey, Padding, SecretKey, open, seal};
 
 use crate::{
     model::{codec::Coded, id::Pseudonym, time::Timestamp},
-    record::Present,
+    record::VersionedValue,
     step::{
         store::{StoreFault, StoreResult},
         tx::Tx,
     },
-    wire::body::{CellContent, CellPlace},
+    wire::body::{CellContent, CellContext},
 };
 
 /// Derives the key of one record's cells from a column's key. Without a record, it returns the
@@ -20,13 +20,13 @@ use crate::{
 pub fn record_key(field_key: &SecretKey, record: Option<Pseudonym>) -> SecretKey {
     match record {
         None => field_key.duplicate(),
-        Some(record) => record_key_of(&field_key.extracted(), record),
+        Some(record) => derive_record_key(&field_key.extracted(), record),
     }
 }
 
 /// Like [`record_key`], from an extracted column key that can be reused for many records.
 #[must_use]
-pub(crate) fn record_key_of(column_key: &ExtractedKey, record: Pseudonym) -> SecretKey {
+pub(crate) fn derive_record_key(column_key: &ExtractedKey, record: Pseudonym) -> SecretKey {
     column_key.derive_parts(&[b"allod/record-key/1", record.as_bytes()])
 }
 
@@ -45,8 +45,8 @@ pub fn padding(record: Option<Pseudonym>) -> Padding {
 /// Exact times would let two holders match their customers.
 pub(crate) fn seal_cell(
     key: &SecretKey,
-    binding: &CellPlace<'_>,
-    present: Present,
+    binding: &CellContext<'_>,
+    present: VersionedValue,
     lent_at: Timestamp,
     tx: &mut Tx<'_>,
 ) -> Vec<u8> {
@@ -97,12 +97,12 @@ impl<'a> HeldCell<'a> {
     }
 
     /// Orders the cells of one field: by epoch, then by version.
-    pub(crate) fn age(&self) -> (u32, u64) {
+    pub(crate) fn recency(&self) -> (u32, u64) {
         (self.epoch, self.version)
     }
 
     /// Parses its stored form. The value stays sealed.
-    pub(crate) fn read(stored: &'a [u8]) -> StoreResult<Self> {
+    pub(crate) fn decode(stored: &'a [u8]) -> StoreResult<Self> {
         let damaged = || StoreFault::damaged("a cell cannot be read");
         let (head, sealed) = stored
             .split_at_checked(Self::HEAD_BYTES)
@@ -126,10 +126,10 @@ impl<'a> HeldCell<'a> {
 /// malformed.
 pub(crate) fn open_cell(
     field_key: &SecretKey,
-    binding: &CellPlace<'_>,
+    binding: &CellContext<'_>,
     sealed: &[u8],
 ) -> Option<CellContent> {
-    opened_cell(
+    open_with_record_key(
         &record_key(field_key, binding.record),
         binding.record,
         &binding.aad(),
@@ -138,20 +138,20 @@ pub(crate) fn open_cell(
 }
 
 /// Like [`open_cell`], with the record's key and the associated data already derived.
-pub(crate) fn opened_cell(
+pub(crate) fn open_with_record_key(
     key: &SecretKey,
     record: Option<Pseudonym>,
     aad: &[u8],
     sealed: &[u8],
 ) -> Option<CellContent> {
-    content_of(&open(key, Domain::Cell, aad, sealed, padding(record)).ok()?)
+    decode_content(&open(key, Domain::Cell, aad, sealed, padding(record)).ok()?)
 }
 
 /// Decodes a decrypted cell, and validates its value.
-pub(crate) fn content_of(plain: &[u8]) -> Option<CellContent> {
+pub(crate) fn decode_content(plain: &[u8]) -> Option<CellContent> {
     let CellContent { at_s, value } = CellContent::decode(plain).ok()?;
     Some(CellContent {
         at_s,
-        value: value.checked().ok()?,
+        value: value.validated().ok()?,
     })
 }

@@ -10,18 +10,18 @@ use strum::{EnumIter, EnumString, IntoStaticStr};
 use crate::wire::extras::{AskTerms, Clause, WithinLimits};
 
 /// The machine-readable line of a free-text clause.
-const OWN_WORDS: &str = "dpv:hasRule dpv:Rule";
+const FREE_TEXT_MACHINE_LINE: &str = "dpv:hasRule dpv:Rule";
 
 /// The largest size of a text, in the encoding that is hashed.
 const TEXT_MAX_BYTES: usize = 32 * 1024;
 
 /// Clauses with their salt, in the form that they also have on an ask.
-pub type Text = AskTerms;
+pub type TermsText = AskTerms;
 
 /// What enforces a clause. Each node decides this locally, and it is never sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum KeptBy {
+pub enum Enforcement {
     /// The program enforces it.
     Software,
     /// The person can check whether it is honoured.
@@ -30,7 +30,7 @@ pub enum KeptBy {
     Promise,
 }
 
-impl KeptBy {
+impl Enforcement {
     /// The word on the command line and in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -40,42 +40,42 @@ impl KeptBy {
 
 /// A clause that comes with the program.
 #[derive(Debug)]
-pub struct Ready {
+pub struct PredefinedClause {
     /// The keyword that users type for it.
-    pub word: &'static str,
+    pub keyword: &'static str,
     /// A set has at most one clause on each topic.
     pub topic: &'static str,
     /// What enforces it.
-    pub kept_by: KeptBy,
+    pub enforcement: Enforcement,
     machine: &'static str,
     en: &'static str,
     fr: &'static str,
 }
 
 /// All predefined clauses, in the order that they have in every set.
-pub const READY: &[Ready] = &[
-    Ready {
-        word: "purpose-only",
+pub const PREDEFINED: &[PredefinedClause] = &[
+    PredefinedClause {
+        keyword: "purpose-only",
         topic: "use",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision ]",
         en: "Use it for what I lent it for, and for nothing else.",
         fr: "Utilisez mes informations pour l’usage convenu, et pour rien d’autre.",
     },
-    Ready {
-        word: "analytics",
+    PredefinedClause {
+        keyword: "analytics",
         topic: "use",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, \
                   dpv:ServiceUsageAnalytics ]",
         en: "Use it only for what I lent it for, and to measure your own service.",
         fr: "Utilisez mes informations seulement pour l’usage convenu et pour mesurer votre \
              propre service.",
     },
-    Ready {
-        word: "profiling",
+    PredefinedClause {
+        keyword: "profiling",
         topic: "use",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, \
                   dpv:ServiceUsageAnalytics; dpv:hasProcessing dpv:Tracking, dpv:Profiling ]",
         en: "Use it for what I lent it for. You may also measure your service, follow me on your \
@@ -83,111 +83,111 @@ pub const READY: &[Ready] = &[
         fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi mesurer votre \
              service, me suivre sur vos propres pages et établir mon profil.",
     },
-    Ready {
-        word: "ads",
+    PredefinedClause {
+        keyword: "ads",
         topic: "use",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, \
                   dpv:DirectMarketing ]",
         en: "Use it for what I lent it for. You may also send me your own ads.",
         fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi m’envoyer votre \
              propre publicité.",
     },
-    Ready {
-        word: "no-sharing",
+    PredefinedClause {
+        keyword: "no-sharing",
         topic: "sharing",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasProhibition [ dpv:hasProcessing dpv:Share; dpv:hasRecipient \
                   dpv:ThirdParty ]",
         en: "Don’t pass it on.",
         fr: "Ne les transmettez à personne.",
     },
-    Ready {
-        word: "helpers-only",
+    PredefinedClause {
+        keyword: "helpers-only",
         topic: "sharing",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasPermission [ dpv:hasProcessing dpv:Share; dpv:hasRecipient \
                   dpv:DataProcessor ]",
         en: "Pass it on only to those who do this work for you, such as your carrier.",
         fr: "Ne les transmettez qu’à ceux qui font ce travail pour vous, comme votre transporteur.",
     },
-    Ready {
-        word: "drop-copy",
+    PredefinedClause {
+        keyword: "drop-copy",
         topic: "end",
-        kept_by: KeptBy::Software,
+        enforcement: Enforcement::Software,
         machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageDeletion ]",
         en: "When I take it back, or the day has come, drop your copy and say so.",
         fr: "Quand je les reprends, ou à la date prévue, supprimez votre copie et dites-le-moi.",
     },
-    Ready {
-        word: "report-use",
+    PredefinedClause {
+        keyword: "report-use",
         topic: "report",
-        kept_by: KeptBy::Promise,
+        enforcement: Enforcement::Promise,
         machine: "dpv:hasObligation [ dpv:hasNotice dpv:Notice; dpv:hasProcessing dpv:Use ]",
         en: "Tell me each time you use it.",
         fr: "Signalez-moi chaque utilisation.",
     },
-    Ready {
-        word: "give-back",
+    PredefinedClause {
+        keyword: "give-back",
         topic: "file",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasObligation [ dpv:hasRight eu-gdpr:A20 ]",
         en: "When I ask, give me what you know about me, as a file.",
         fr: "À ma demande, donnez-moi ce que vous savez de moi, dans un fichier.",
     },
-    Ready {
-        word: "tell-changes",
+    PredefinedClause {
+        keyword: "tell-changes",
         topic: "changes",
-        kept_by: KeptBy::Promise,
+        enforcement: Enforcement::Promise,
         machine: "dpv:hasObligation [ dpv:hasNotice dpv:Notice ]",
         en: "Tell me before you change what you do with it.",
         fr: "Prévenez-moi avant de changer ce que vous en faites.",
     },
-    Ready {
-        word: "no-ads",
+    PredefinedClause {
+        keyword: "no-ads",
         topic: "ads",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasProhibition [ dpv:hasPurpose dpv:DirectMarketing ]",
         en: "Don’t send me ads.",
         fr: "Ne m’envoyez pas de publicité.",
     },
-    Ready {
-        word: "drop-after-90-days",
+    PredefinedClause {
+        keyword: "drop-after-90-days",
         topic: "unused",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageDeletion; \
                   dpv:hasDuration \"P90D\" ]",
         en: "Drop your copy 90 days after you used it last.",
         fr: "Supprimez votre copie 90 jours après sa dernière utilisation.",
     },
-    Ready {
-        word: "no-ai-training",
+    PredefinedClause {
+        keyword: "no-ai-training",
         topic: "ai",
-        kept_by: KeptBy::Promise,
+        enforcement: Enforcement::Promise,
         machine: "dpv:hasProhibition [ dpv:hasProcessing ai:ModelTraining ]",
         en: "Don’t train AI with it.",
         fr: "Ne vous en servez pas pour entraîner une IA.",
     },
-    Ready {
-        word: "human-decision",
+    PredefinedClause {
+        keyword: "human-decision",
         topic: "decision",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasObligation [ dpv:hasHumanInvolvement dpv:HumanInvolvementForDecision ]",
         en: "A person must look at it before you say no to me.",
         fr: "Une personne doit examiner mon cas avant tout refus.",
     },
-    Ready {
-        word: "no-profiling",
+    PredefinedClause {
+        keyword: "no-profiling",
         topic: "profile",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasProhibition [ dpv:hasProcessing dpv:Profiling ]",
         en: "Don’t build a profile of me.",
         fr: "N’établissez pas mon profil.",
     },
-    Ready {
-        word: "eu-only",
+    PredefinedClause {
+        keyword: "eu-only",
         topic: "place",
-        kept_by: KeptBy::Check,
+        enforcement: Enforcement::Check,
         machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageLocation; \
                   dpv:hasLocation loc:EU ]",
         en: "Keep it in the European Union.",
@@ -195,38 +195,41 @@ pub const READY: &[Ready] = &[
     },
 ];
 
-impl Ready {
+impl PredefinedClause {
     /// Finds the clause with this keyword.
     #[must_use]
-    pub fn named(word: &str) -> Option<&'static Self> {
-        READY.iter().find(|ready| ready.word == word)
+    pub fn by_keyword(word: &str) -> Option<&'static Self> {
+        PREDEFINED.iter().find(|ready| ready.keyword == word)
     }
 
     /// Finds the predefined clause that equals this one exactly. The sentences must match as well
     /// as the machine line.
     #[must_use]
-    pub fn of(clause: &Clause) -> Option<&'static Self> {
-        READY
+    pub fn matching(clause: &Clause) -> Option<&'static Self> {
+        PREDEFINED
             .iter()
-            .find(|ready| ready.machine == clause.machine && ready.clause() == *clause)
+            .find(|ready| ready.machine == clause.machine && ready.to_clause() == *clause)
     }
 
     /// The clause in the form that is signed.
     #[must_use]
-    pub fn clause(&self) -> Clause {
+    pub fn to_clause(&self) -> Clause {
         Clause {
             machine: self.machine.to_owned(),
-            sentences: in_both(self.en, self.fr),
+            sentences: bilingual_sentences(self.en, self.fr),
         }
     }
 
     /// The machine line of a free-text sentence that replaces this clause.
-    fn replacement(&self) -> String {
-        format!("{OWN_WORDS}; dct:replaces [ {} ]", self.machine)
+    fn replacement_line(&self) -> String {
+        format!(
+            "{FREE_TEXT_MACHINE_LINE}; dct:replaces [ {} ]",
+            self.machine
+        )
     }
 }
 
-fn in_both(en: &str, fr: &str) -> Vec<(String, String)> {
+fn bilingual_sentences(en: &str, fr: &str) -> Vec<(String, String)> {
     vec![
         ("en".to_owned(), en.trim().to_owned()),
         ("fr".to_owned(), fr.trim().to_owned()),
@@ -237,19 +240,22 @@ fn in_both(en: &str, fr: &str) -> Vec<(String, String)> {
 /// replaces a predefined clause. A sentence may be `ENGLISH | FRENCH`. A single unknown word is
 /// rejected as a typing mistake.
 fn parse(typed: &str) -> Option<Clause> {
-    if let Some(ready) = Ready::named(typed) {
-        return Some(ready.clause());
+    if let Some(ready) = PredefinedClause::by_keyword(typed) {
+        return Some(ready.to_clause());
     }
 
     let (machine, words) = match typed
         .split_once('=')
         .filter(|(word, _)| !word.contains(' '))
     {
-        Some((word, words)) => (Ready::named(word)?.replacement(), words.trim()),
-        None => (OWN_WORDS.to_owned(), typed.trim()),
+        Some((word, words)) => (
+            PredefinedClause::by_keyword(word)?.replacement_line(),
+            words.trim(),
+        ),
+        None => (FREE_TEXT_MACHINE_LINE.to_owned(), typed.trim()),
     };
     let sentences = match words.split_once(" | ") {
-        Some((en, fr)) => in_both(en, fr),
+        Some((en, fr)) => bilingual_sentences(en, fr),
         None => vec![("und".to_owned(), words.to_owned())],
     };
     if !words.contains(' ') || typed.contains(char::is_control) {
@@ -258,17 +264,17 @@ fn parse(typed: &str) -> Option<Clause> {
     Some(Clause { machine, sentences })
 }
 
-/// The index in [`READY`] of the clause that a machine line is or replaces.
+/// The index in [`PREDEFINED`] of the clause that a machine line is or replaces.
 fn predefined_index(machine: &str) -> Option<usize> {
-    READY
+    PREDEFINED
         .iter()
-        .position(|ready| machine == ready.machine || machine == ready.replacement())
+        .position(|ready| machine == ready.machine || machine == ready.replacement_line())
 }
 
 /// The topic of a machine line. `None` unless the line is or replaces that of a predefined clause.
 #[must_use]
 pub fn topic(machine: &str) -> Option<&'static str> {
-    predefined_index(machine).map(|index| READY[index].topic)
+    predefined_index(machine).map(|index| PREDEFINED[index].topic)
 }
 
 /// Whether two texts have the same clauses, in any order.
@@ -304,7 +310,7 @@ pub fn difference<'c>(
 
 /// Encodes a text as it is hashed: the salt, then the clauses, with a 32-bit length before each
 /// list and string.
-pub(crate) fn text_bytes(text: &Text) -> Vec<u8> {
+pub(crate) fn encode_for_hash(text: &TermsText) -> Vec<u8> {
     let count = |count: usize| {
         u32::try_from(count)
             .expect("texts are capped")
@@ -324,8 +330,8 @@ pub(crate) fn text_bytes(text: &Text) -> Vec<u8> {
 }
 
 /// Whether a text is small enough to be sent and signed.
-pub(crate) fn fits(text: &Text) -> bool {
-    text.is_within_limits() && text_bytes(text).len() <= TEXT_MAX_BYTES
+pub(crate) fn is_within_limits(text: &TermsText) -> bool {
+    text.is_within_limits() && encode_for_hash(text).len() <= TEXT_MAX_BYTES
 }
 
 #[cfg(test)]
@@ -338,8 +344,8 @@ mod tests {
         let mut theirs = mine.clone();
         theirs[0].sentences[1].1 = "Gardez tout.".to_owned();
         assert!(
-            Ready::of(&mine[0]).is_some()
-                && Ready::of(&theirs[0]).is_none()
+            PredefinedClause::matching(&mine[0]).is_some()
+                && PredefinedClause::matching(&theirs[0]).is_none()
                 && !are_same(&mine, &theirs)
         );
         assert_eq!(

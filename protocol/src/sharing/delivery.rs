@@ -21,7 +21,9 @@ use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
 
 pub use self::followers::Followers;
-pub(crate) use self::removals::{has_due_removal, peers_with_due_removals, unheard_removals};
+pub(crate) use self::removals::{
+    has_due_removal, peers_with_due_removals, unacknowledged_removals,
+};
 use crate::{
     model::{
         codec::Coded,
@@ -30,17 +32,17 @@ use crate::{
         path::{RecordPath, Selector},
         time::Timestamp,
     },
-    peer::{about, case::Case, log, relationship::Relationship},
-    record::{self, Present},
+    peer::{case::Case, log, relationship::Relationship, subject},
+    record::{self, VersionedValue},
     sharing::{
         cell::seal_cell,
         field_keys::{FieldKeyRow, send_keys},
-        flight::{FlightRow, note_flight},
+        flight::{FlightRow, mark_in_flight},
         gift,
-        grant::{FollowerRow, Grant, Lent},
+        grant::{FollowerRow, Grant, LentSelector},
     },
     step::{
-        command::{Direction, Mode, Removed},
+        command::{Direction, Mode, RemovedField},
         job::Job,
         secret::StoredKey,
         store::StoreResult,
@@ -61,7 +63,7 @@ const CELLS_PER_STEP: usize = CELLS_PER_ENTRY_MAX * 9 / 10;
 struct DueRow {
     record: RecordPath,
     /// If the field was removed, its last version.
-    gone: Option<u64>,
+    removed_version: Option<u64>,
 }
 
 impl DueRow {
@@ -95,9 +97,9 @@ type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
 
 /// Marks everything under the selector at `index` as due, and registers the grant as a follower if
 /// its mode follows changes.
-pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, index: u16) {
+pub(crate) fn mark_all_due(tx: &mut Tx<'_>, grant: &mut Grant, index: u16) {
     let selector = grant.selector(index).clone();
-    if grant.mode.follows() {
+    if grant.mode.delivers_updates() {
         let follower = FollowerRow {
             relationship: grant.relationship,
             selector: index,
@@ -113,7 +115,7 @@ pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, index: u16)
         Selector::Field(path) => {
             let mark = DueRow {
                 record: path.record,
-                gone: None,
+                removed_version: None,
             };
             mark.put(tx, grant.id, index);
         }
@@ -122,13 +124,21 @@ pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, index: u16)
 }
 
 /// Marks a cell as due again, after the payload that carried it was dropped.
-pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> StoreResult<()> {
+pub(crate) fn mark_due_again(
+    tx: &mut Tx<'_>,
+    grant: &mut Grant,
+    cell: &CellRef,
+) -> StoreResult<()> {
     let selector = &grant.selectors[usize::from(cell.selector)].selector;
     match selector {
         Selector::Field(path) => {
             let record = path.record.clone();
             let gone = cell.gone.then_some(cell.version);
-            DueRow { record, gone }.put(tx, grant.id, cell.selector);
+            DueRow {
+                record,
+                removed_version: gone,
+            }
+            .put(tx, grant.id, cell.selector);
         }
         // Finding a record from its pseudonym is costly, so the whole column is resent. The peer
         // keeps the cells that it has.
@@ -154,13 +164,13 @@ pub(crate) fn withdraw_removed(
     tx: &mut Tx<'_>,
     grants: &mut [Grant],
     record: &RecordPath,
-    removed: &[Removed],
+    removed: &[RemovedField],
     is_concerned: impl Fn(RelationshipId, &Selector) -> bool,
 ) -> StoreResult<BTreeSet<(RelationshipId, GrantId)>> {
     let mut withdrawn = BTreeSet::new();
     for grant in grants {
         let peer = grant.relationship;
-        let removed_version = |lent: &Lent| {
+        let removed_version = |lent: &LentSelector| {
             let covered = removed
                 .iter()
                 .find(|field| lent.selector.covers(&field.path))?;
@@ -200,14 +210,14 @@ fn drop_payloads_with(
     let holds_removed =
         |cell: &CellRef| !cell.gone && removed_version(cell.selector, cell.record).is_some();
 
-    let log = log::own(tx, &relationship)?.log;
+    let log = log::load_own(tx, &relationship)?.log;
     let mut has_withdrawn = false;
     for sequence in grant.unacknowledged.clone() {
-        let Some(wire) = log::kept(tx, &relationship, log, sequence)? else {
+        let Some(wire) = log::load_body(tx, &relationship, log, sequence)? else {
             continue;
         };
 
-        let cells = match (wire.read::<Cells>(), wire.read::<Served>()) {
+        let cells = match (wire.decode_as::<Cells>(), wire.decode_as::<Served>()) {
             (Some(cells), _) => cells.cells,
             // The answer to a live read is dropped, and nothing is resent.
             (_, Some(served)) if removed_version(served.selector, served.record).is_some() => {
@@ -226,11 +236,11 @@ fn drop_payloads_with(
         // References to removed fields are in the entry itself, so they are still sent.
         for cell in cells.iter().filter(|cell| !cell.gone) {
             match removed_version(cell.selector, cell.record) {
-                None => due_again(tx, grant, cell)?,
+                None => mark_due_again(tx, grant, cell)?,
                 Some(version) => {
                     let removal = DueRow {
                         record: record.clone(),
-                        gone: Some(version),
+                        removed_version: Some(version),
                     };
                     removal.put(tx, grant.id, cell.selector);
                 }
@@ -238,7 +248,7 @@ fn drop_payloads_with(
         }
 
         if !cells.is_empty() {
-            tx.touch(relationship.id);
+            tx.note_has_news(relationship.id);
             has_withdrawn = true;
         }
     }
@@ -251,9 +261,9 @@ pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
 }
 
 /// Our grants to a peer that have anything to deliver.
-pub(crate) fn due_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Grant>> {
+pub(crate) fn grants_due_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Grant>> {
     let mut due = Vec::new();
-    for grant in Grant::open_with(tx, peer)? {
+    for grant in Grant::load_open_with(tx, peer)? {
         let sends_cells = grant.direction == Direction::Given && grant.mode != Mode::Reference;
         if sends_cells && grant.ended.is_none() && is_due(tx, &grant)? {
             due.push(grant);
@@ -263,7 +273,7 @@ pub(crate) fn due_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Grant
 }
 
 /// The cells of the entry that is being built.
-struct Cut {
+struct CellBatch {
     refs: Vec<CellRef>,
     payload: CellsPayload,
     bytes: usize,
@@ -282,18 +292,18 @@ pub(crate) fn cut_once(
     relationship: &Relationship,
     grant: &mut Grant,
 ) -> StepResult<()> {
-    let first = log::own(tx, relationship)?.next;
+    let first = log::load_own(tx, relationship)?.next_sequence;
     while is_due(tx, grant)? {
-        cut_versions(tx, relationship, grant, None)?;
+        cut_entry(tx, relationship, grant, None)?;
     }
 
-    let own = log::own(tx, relationship)?;
+    let own = log::load_own(tx, relationship)?;
     tx.put(
         &Key::lent_once(grant.id),
         &LentOnceRow {
             log: own.log,
             first,
-            next: own.next,
+            next: own.next_sequence,
         },
     );
     Ok(())
@@ -301,7 +311,11 @@ pub(crate) fn cut_once(
 
 /// The versions that a `once` grant lent. Grants from earlier releases have no such rows, but their
 /// entries name our own versions.
-fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreResult<Versions> {
+fn load_once_versions(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+) -> StoreResult<Versions> {
     let recorded = tx.scan_all::<OnceVersionsRow>(&Key::once_versions_of(grant.id))?;
     if !recorded.is_empty() {
         return Ok(recorded.into_iter().flat_map(|(_, row)| row.0).collect());
@@ -309,17 +323,20 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreRe
 
     let ranges = match tx.get::<LentOnceRow>(&Key::lent_once(grant.id))? {
         Some(row) => vec![(row.log, row.first..row.next)],
-        None => [relationship.my_log, log::own(tx, relationship)?.log]
-            .map(|log| (log, 1..u64::MAX))
-            .to_vec(),
+        None => [
+            relationship.my_first_log,
+            log::load_own(tx, relationship)?.log,
+        ]
+        .map(|log| (log, 1..u64::MAX))
+        .to_vec(),
     };
     let mut versions = Versions::new();
     for (log, sequences) in ranges {
         for sequence in sequences {
-            let Some(wire) = log::kept(tx, relationship, log, sequence)? else {
+            let Some(wire) = log::load_body(tx, relationship, log, sequence)? else {
                 break;
             };
-            if let Some(cells) = wire.read::<Cells>()
+            if let Some(cells) = wire.decode_as::<Cells>()
                 && cells.grant == grant.id
             {
                 for cell in cells.cells.iter().filter(|cell| !cell.gone) {
@@ -335,48 +352,49 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreRe
 
 /// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's
 /// sequence.
-pub fn cut(
+pub fn cut_next_entry(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
 ) -> StepResult<Option<u64>> {
     // Cells may directly follow the entry with the grant's keys. After that, only one `Cells` entry
     // is in flight at a time.
-    if grant.mode.follows() && cells_in_flight(tx, relationship, grant)? {
+    if grant.mode.delivers_updates() && has_cells_in_flight(tx, relationship, grant)? {
         return Ok(None);
     }
-    cut_ahead(tx, relationship, grant)
+    cut_without_waiting(tx, relationship, grant)
 }
 
-/// Like [`cut`], but without waiting for the cells in flight, whose acknowledgement may be weeks
-/// away.
-pub(crate) fn cut_ahead(
+/// Like [`cut_next_entry`], but without waiting for the cells in flight, whose acknowledgement may
+/// be weeks away.
+pub(crate) fn cut_without_waiting(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
 ) -> StepResult<Option<u64>> {
     let versions = match grant.mode {
-        Mode::Once => Some(lent_once(tx, relationship, grant)?),
+        Mode::Once => Some(load_once_versions(tx, relationship, grant)?),
         Mode::Follow | Mode::Reference | Mode::Give => None,
     };
-    cut_versions(tx, relationship, grant, versions)
+    cut_entry(tx, relationship, grant, versions)
 }
 
 /// Seals what is due into one `Cells` entry, and returns its sequence. If `versions` is set, those
 /// are sealed instead of the current values.
-fn cut_versions(
+fn cut_entry(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
     versions: Option<Versions>,
 ) -> StepResult<Option<u64>> {
-    let may_deliver =
-        relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
+    let may_deliver = relationship.may_receive_values()
+        && grant.is_active(tx.wall())
+        && grant.mode != Mode::Reference;
     if !may_deliver {
         return Ok(None);
     }
 
-    let mut batch = Cut {
+    let mut batch = CellBatch {
         refs: Vec::new(),
         payload: CellsPayload { cells: Vec::new() },
         bytes: 0,
@@ -387,25 +405,32 @@ fn cut_versions(
     };
     let mut has_removals = false;
 
-    for (key, row) in next_due(tx, grant)? {
+    for (key, row) in next_due_marks(tx, grant)? {
         if batch.is_full() {
             break;
         }
         tx.delete(&key);
-        has_removals |= row.gone.is_some();
-        let index = key.selector();
-        let lent = grant.still_lent(index);
+        has_removals |= row.removed_version.is_some();
+        let index = key.selector_index();
+        let lent = grant.live_at(index);
         if lent.is_some() {
-            batch.one(tx, relationship, grant, index, &row.record, row.gone)?;
+            batch.add_due_field(
+                tx,
+                relationship,
+                grant,
+                index,
+                &row.record,
+                row.removed_version,
+            )?;
         }
     }
 
     if has_removals {
         // The store's old bytes of these marks name removed records.
-        Job::reseal(tx, grant.id.as_bytes()[0])?;
+        Job::schedule_reseal(tx, grant.id.as_bytes()[0])?;
     }
 
-    continue_columns(tx, relationship, grant, &mut batch)?;
+    backfill_columns(tx, relationship, grant, &mut batch)?;
     if batch.refs.is_empty() {
         grant.save(tx);
         return Ok(None);
@@ -415,7 +440,7 @@ fn cut_versions(
         send_keys(tx, relationship, grant, &fresh)?;
     }
 
-    grant.delivered_through = newest(&batch.refs, grant.delivered_through);
+    grant.delivered_through = newest_version(&batch.refs, grant.delivered_through);
     let has_cells = !batch.payload.cells.is_empty();
     let payload = allod_crypto::Zeroizing::new(batch.payload.encode());
     let body = Cells {
@@ -428,7 +453,7 @@ fn cut_versions(
         &body,
         has_cells.then_some(payload.as_slice()),
     )?;
-    note_flight(tx, relationship, grant, sequence)?;
+    mark_in_flight(tx, relationship, grant, sequence)?;
     if grant.mode == Mode::Once && batch.versions.is_none() {
         tx.put(&Key::once_versions(grant.id, sequence), &batch.own_versions);
     }
@@ -439,11 +464,11 @@ fn cut_versions(
 
 /// Reads the next due marks. Marks of revoked selectors yield no cell, so it continues until it
 /// finds a live one.
-fn next_due(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(Key, DueRow)>> {
+fn next_due_marks(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(Key, DueRow)>> {
     let is_lent = |key: &Key| {
         grant
-            .lent(key.selector())
-            .is_some_and(|lent| lent.taken_back.is_none())
+            .lent_at(key.selector_index())
+            .is_some_and(|lent| lent.revoked_at.is_none())
     };
     let mut due: Vec<(Key, DueRow)> = Vec::new();
     loop {
@@ -458,20 +483,20 @@ fn next_due(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(Key, DueRow)>> {
 }
 
 /// Deletes a page of the due marks of an ended grant. Returns whether there may be more.
-pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, limit: usize) -> StoreResult<bool> {
+pub(crate) fn delete_due_marks(tx: &mut Tx<'_>, grant: GrantId, limit: usize) -> StoreResult<bool> {
     let marks = tx.scan::<DueRow>(&Key::due_of(grant), None, limit)?;
     for (key, _) in &marks {
         tx.delete(key);
     }
-    if marks.iter().any(|(_, mark)| mark.gone.is_some()) {
+    if marks.iter().any(|(_, mark)| mark.removed_version.is_some()) {
         // The store's old bytes of these marks name removed records.
-        Job::reseal(tx, grant.as_bytes()[0])?;
+        Job::schedule_reseal(tx, grant.as_bytes()[0])?;
     }
     Ok(marks.len() == limit)
 }
 
 /// The highest of `known` and the versions of these cells, ignoring removed ones.
-fn newest(cells: &[CellRef], known: u64) -> u64 {
+fn newest_version(cells: &[CellRef], known: u64) -> u64 {
     cells
         .iter()
         .filter(|cell| !cell.gone)
@@ -481,9 +506,9 @@ fn newest(cells: &[CellRef], known: u64) -> u64 {
 
 /// Called when a peer connects, or before a post for it: values that were lent once while it was
 /// offline now count as delivered.
-pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
-    let log = log::own(tx, relationship)?.log;
-    for mut grant in Grant::open_with(tx, relationship.id)? {
+pub fn mark_once_delivered(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
+    let log = log::load_own(tx, relationship)?.log;
+    for mut grant in Grant::load_open_with(tx, relationship.id)? {
         if grant.mode != Mode::Once
             || grant.unacknowledged.is_empty()
             || !grant.is_active(tx.wall())
@@ -493,8 +518,8 @@ pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
 
         let mut through = grant.delivered_through;
         for sequence in &grant.unacknowledged {
-            if let Some(cells) = log::kept_as::<Cells>(tx, relationship, log, *sequence)? {
-                through = newest(&cells.cells, through);
+            if let Some(cells) = log::load_body_as::<Cells>(tx, relationship, log, *sequence)? {
+                through = newest_version(&cells.cells, through);
             }
         }
         if through > grant.delivered_through {
@@ -505,14 +530,19 @@ pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     Ok(())
 }
 
-fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreResult<bool> {
+fn has_cells_in_flight(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+) -> StoreResult<bool> {
     if grant.unacknowledged.is_empty() {
         return Ok(false);
     }
 
-    let log = log::own(tx, relationship)?.log;
+    let log = log::load_own(tx, relationship)?.log;
     for sequence in &grant.unacknowledged {
-        if log::kept(tx, relationship, log, *sequence)?.is_some_and(|wire| wire.kind == Cells::KIND)
+        if log::load_body(tx, relationship, log, *sequence)?
+            .is_some_and(|wire| wire.kind == Cells::KIND)
         {
             return Ok(true);
         }
@@ -521,11 +551,11 @@ fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> S
 }
 
 /// Fills the rest of a batch with records of the columns that are not yet completely delivered.
-fn continue_columns(
+fn backfill_columns(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    batch: &mut Cut,
+    batch: &mut CellBatch,
 ) -> StepResult<()> {
     while let Some((index, cursor)) = grant.backfill.first().cloned() {
         if batch.is_full() {
@@ -534,7 +564,7 @@ fn continue_columns(
 
         let selector = grant.selector(index).clone();
         let capacity = CELLS_PER_STEP - batch.refs.len();
-        let rows = record::covered(
+        let rows = record::scan_covered(
             tx,
             Some(relationship.id),
             selector.kind(),
@@ -553,10 +583,15 @@ fn continue_columns(
 
             let record = row.path();
             if !gift::is_withheld(tx, grant, &selector, &record)?
-                && let Some(present) =
-                    batch.lendable(tx, relationship, (index, &selector), &record, Some(&row))?
+                && let Some(present) = batch.value_to_lend(
+                    tx,
+                    relationship,
+                    (index, &selector),
+                    &record,
+                    Some(&row),
+                )?
             {
-                batch.value(tx, relationship, grant, index, &record, present)?;
+                batch.add_value(tx, relationship, grant, index, &record, present)?;
             }
             last_record = Some(record);
         }
@@ -570,37 +605,39 @@ fn continue_columns(
     Ok(())
 }
 
-impl Cut {
+impl CellBatch {
     fn is_full(&self) -> bool {
         self.refs.len() >= CELLS_PER_STEP || self.bytes >= STEP_MAX_BYTES * 3 / 4
     }
 
     /// The value to lend for a field: the current one, or the version that a `once` grant lent.
-    fn lendable(
+    fn value_to_lend(
         &self,
         tx: &Tx<'_>,
         relationship: &Relationship,
         (index, selector): (u16, &Selector),
         record: &RecordPath,
         row: Option<&record::RecordRow>,
-    ) -> StoreResult<Option<Present>> {
+    ) -> StoreResult<Option<VersionedValue>> {
         let field = selector.field();
         if let Some(versions) = &self.versions {
-            return match versions.get(&(index, pseudonym(relationship, selector, record))) {
-                Some(version) => record::at_version(tx, &record.field(field.clone()), *version),
+            return match versions.get(&(index, pseudonym_under(relationship, selector, record))) {
+                Some(version) => {
+                    record::value_at_version(tx, &record.field(field.clone()), *version)
+                }
                 None => Ok(None),
             };
         }
 
         match row {
-            Some(row) => record::present_in(tx, row, field),
-            None => record::present(tx, &record.field(field.clone())),
+            Some(row) => record::current_value_in(tx, row, field),
+            None => record::current_value(tx, &record.field(field.clone())),
         }
     }
 
     /// Adds the value of a field that is marked as due, or a removal marker if the holder may no
     /// longer have it.
-    fn one(
+    fn add_due_field(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
@@ -610,38 +647,38 @@ impl Cut {
         removed_version: Option<u64>,
     ) -> StepResult<()> {
         let selector = grant.selector(index);
-        let may_receive = about::audience(tx, record)?.goes_to(relationship.id, selector)
+        let may_receive = subject::load_audience(tx, record)?.may_go_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
-        match self.lendable(tx, relationship, (index, selector), record, None)? {
+        match self.value_to_lend(tx, relationship, (index, selector), record, None)? {
             Some(present) if may_receive => {
-                self.value(tx, relationship, grant, index, record, present)
+                self.add_value(tx, relationship, grant, index, record, present)
             }
             None if removed_version.is_none() => Ok(()),
             // The field was removed or is now about another peer, and the holder may have its old
             // value.
-            _ => self.tombstone(tx, relationship, grant, index, record),
+            _ => self.add_tombstone(tx, relationship, grant, index, record),
         }
     }
 
     /// Seals a value and adds its cell.
-    fn value(
+    fn add_value(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         grant: &mut Grant,
         index: u16,
         record: &RecordPath,
-        present: Present,
+        present: VersionedValue,
     ) -> StepResult<()> {
-        let epoch = self.key(tx, grant, index)?;
+        let epoch = self.load_or_create_key(tx, grant, index)?;
         let (_, key) = &self.keys[&index];
         let selector = grant.selector(index);
-        let pseudonym = pseudonym(relationship, selector, record);
+        let pseudonym = pseudonym_under(relationship, selector, record);
         let version = grant.next_version();
         self.own_versions
             .0
             .push(((index, pseudonym), present.version));
-        let binding = grant.cell_place(relationship, index, pseudonym, (epoch, version));
+        let binding = grant.cell_binding(relationship, index, pseudonym, (epoch, version));
         let sealed = seal_cell(key, &binding, present, grant.not_before, tx);
         self.bytes += sealed.len();
         self.payload.cells.push(serde_bytes::ByteBuf::from(sealed));
@@ -658,7 +695,7 @@ impl Cut {
 
     /// Adds a removal marker. The holder drops a single field's key with its cell, so we destroy
     /// ours too and a later value gets a fresh key.
-    fn tombstone(
+    fn add_tombstone(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
@@ -669,7 +706,7 @@ impl Cut {
         let version = grant.next_version();
         let lent = &mut grant.selectors[usize::from(index)];
         let epoch = lent.epoch;
-        let pseudonym = pseudonym(relationship, &lent.selector, record);
+        let pseudonym = pseudonym_under(relationship, &lent.selector, record);
         if matches!(lent.selector, Selector::Field(_)) {
             crate::sharing::field_keys::destroy_keys(tx, grant.scoped(), &[index])?;
         }
@@ -685,7 +722,12 @@ impl Cut {
     }
 
     /// Loads a selector's key, or generates a new one if it was destroyed. Returns its epoch.
-    fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, index: u16) -> StepResult<u32> {
+    fn load_or_create_key(
+        &mut self,
+        tx: &mut Tx<'_>,
+        grant: &mut Grant,
+        index: u16,
+    ) -> StepResult<u32> {
         if let Some((epoch, _)) = self.keys.get(&index) {
             return Ok(*epoch);
         }
@@ -700,7 +742,7 @@ impl Cut {
                 let key = SecretKey::random(tx.rng);
                 tx.put(
                     &Key::field_key(scoped, index, lent.epoch),
-                    &FieldKeyRow(StoredKey::keep(&key)),
+                    &FieldKeyRow(StoredKey::from_key(&key)),
                 );
                 self.fresh_keys.push(index);
                 key
@@ -712,7 +754,7 @@ impl Cut {
 }
 
 /// The pseudonym of a record under a column selector. `None` if the selector names the record.
-pub(crate) fn pseudonym(
+pub(crate) fn pseudonym_under(
     relationship: &Relationship,
     selector: &Selector,
     record: &RecordPath,
@@ -725,14 +767,14 @@ pub(crate) fn pseudonym(
 
 /// Clears the in-flight entries that the peer has acknowledged, up to sequence `through`. Returns
 /// their grants, which may now send more.
-pub fn arrived(
+pub fn mark_acknowledged(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     through: u64,
     at: Timestamp,
 ) -> StoreResult<Vec<GrantId>> {
     let mut grants = BTreeSet::new();
-    let log = log::own(tx, relationship)?.log;
+    let log = log::load_own(tx, relationship)?.log;
     for (key, flight) in tx.scan_all::<FlightRow>(&Key::flights_of(log))? {
         if key.sequence() > through {
             break;

@@ -15,7 +15,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::about,
+    peer::subject,
     sharing::grant::Grant,
     step::{
         store::StoreResult,
@@ -54,18 +54,18 @@ impl Coded for Download {}
 
 /// The selectors of one customer whose values are in one file.
 #[derive(Debug, Serialize, Deserialize)]
-struct Rows(Vec<(GrantId, u16)>);
+struct DownloadedSelectors(Vec<(GrantId, u16)>);
 
-impl Coded for Rows {}
+impl Coded for DownloadedSelectors {}
 
 /// A row whose key holds all the information.
 #[derive(Debug, Serialize, Deserialize)]
-struct Mark;
+struct Marker;
 
-impl Coded for Mark {}
+impl Coded for Marker {}
 
 impl Download {
-    fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+    fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut all = Vec::new();
         let mut after = None;
         while let Some((key, download)) = tx
@@ -73,15 +73,15 @@ impl Download {
             .pop()
         {
             // This skips the rows of its people, which stand behind its own.
-            after = Some(key.and(&[u8::MAX]));
+            after = Some(key.join(&[u8::MAX]));
             all.push(download);
         }
         Ok(all)
     }
 
-    fn named(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
+    fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
         let is_long_enough = id_prefix.len() > DownloadId::PREFIX.len();
-        let mut matches = Self::all(tx)?;
+        let mut matches = Self::load_all(tx)?;
         matches.retain(|download| is_long_enough && download.id.long().starts_with(id_prefix));
         match matches.len() {
             0 => Err(Refusal::NoSuchCase {
@@ -101,7 +101,7 @@ impl Download {
 
 /// Records that a customer is in a file, with the values of these selectors. `ends` is when the
 /// first of their grants ends.
-pub(crate) fn add(
+pub(crate) fn add_person(
     tx: &mut Tx<'_>,
     id: DownloadId,
     person: RelationshipId,
@@ -116,20 +116,24 @@ pub(crate) fn add(
     download.people += 1;
     tx.put(&Key::download(id), &download);
 
-    tx.put(&Key::download_person(id, person), &Mark);
+    tx.put(&Key::download_person(id, person), &Marker);
     tx.put(
-        &Key::downloads_of(person).and(id.as_bytes()),
-        &Rows(selectors),
+        &Key::downloads_of(person).join(id.as_bytes()),
+        &DownloadedSelectors(selectors),
     );
     if let Some(ends) = ends {
-        tx.put(&Key::download_due(id, ends, person), &Mark);
+        tx.put(&Key::download_due(id, ends, person), &Marker);
     }
     Ok(())
 }
 
 /// Marks the files that hold one of these selectors as due for deletion.
-pub(crate) fn ended(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> StoreResult<()> {
-    make_due(tx, grant.relationship, |Rows(selectors)| {
+pub(crate) fn mark_due_for_selectors(
+    tx: &mut Tx<'_>,
+    grant: &Grant,
+    indexes: &[u16],
+) -> StoreResult<()> {
+    mark_due_if(tx, grant.relationship, |DownloadedSelectors(selectors)| {
         selectors
             .iter()
             .any(|(id, index)| *id == grant.id && indexes.contains(index))
@@ -137,22 +141,24 @@ pub(crate) fn ended(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> StoreRes
 }
 
 /// Marks all files that hold this customer as due for deletion.
-pub(crate) fn erased(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
-    make_due(tx, person, |_| true)
+pub(crate) fn mark_due_for_person(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
+    mark_due_if(tx, person, |_| true)
 }
 
-fn make_due(
+fn mark_due_if(
     tx: &mut Tx<'_>,
     person: RelationshipId,
-    is_affected: impl Fn(&Rows) -> bool,
+    is_affected: impl Fn(&DownloadedSelectors) -> bool,
 ) -> StoreResult<()> {
-    for (key, selectors) in tx.scan::<Rows>(&Key::downloads_of(person), None, DOWNLOADS_MAX)? {
+    for (key, selectors) in
+        tx.scan::<DownloadedSelectors>(&Key::downloads_of(person), None, DOWNLOADS_MAX)?
+    {
         if is_affected(&selectors) {
             tx.delete(&key);
             // The earliest time, so that no clock that is set back hides it.
             tx.put(
                 &Key::download_due(key.last_id().into(), Timestamp::from_millis(0), person),
-                &Mark,
+                &Marker,
             );
         }
     }
@@ -160,12 +166,15 @@ fn make_due(
 }
 
 /// Notes on the lender's side that the holder reported downloading a selector.
-pub(crate) fn heard(tx: &mut Tx<'_>, grant: &Grant, index: u16) {
-    tx.put(&Key::downloaded(grant.relationship, grant.id, index), &Mark);
+pub(crate) fn note_reported(tx: &mut Tx<'_>, grant: &Grant, index: u16) {
+    tx.put(
+        &Key::downloaded(grant.relationship, grant.id, index),
+        &Marker,
+    );
 }
 
 /// Whether the holder reported that it downloaded this selector.
-pub(crate) fn was_heard(tx: &Tx<'_>, grant: &Grant, index: u16) -> StoreResult<bool> {
+pub(crate) fn was_reported(tx: &Tx<'_>, grant: &Grant, index: u16) -> StoreResult<bool> {
     tx.has(&Key::downloaded(grant.relationship, grant.id, index))
 }
 
@@ -185,9 +194,9 @@ impl Task for BeginDownload {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self { id, file, purpose } = self;
-        about::require_company(tx)?;
+        subject::require_company(tx)?;
         Refusal::check_length("file", &file, FILE_MAX_BYTES)?;
-        if Download::all(tx)?.len() >= DOWNLOADS_MAX {
+        if Download::load_all(tx)?.len() >= DOWNLOADS_MAX {
             return Err(Refusal::TooManyDownloads {
                 most: DOWNLOADS_MAX as u64,
             }
@@ -214,7 +223,7 @@ pub struct DownloadView {
     /// At most twenty people. The file may stay while there is none.
     pub due_for: Vec<RelationshipId>,
     /// Whether there may be more of them.
-    pub is_cut: bool,
+    pub is_truncated: bool,
 }
 
 /// Lists the downloads that are not yet deleted: those that are due first, and then the newest.
@@ -225,10 +234,10 @@ impl Task for ListDownloads {
     type Output = Vec<DownloadView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<DownloadView>> {
-        about::require_company(tx)?;
+        subject::require_company(tx)?;
 
         let mut views = Vec::new();
-        for download in Download::all(tx)? {
+        for download in Download::load_all(tx)? {
             // A person has at most two rows: the end of a grant, and a revocation.
             let rows = tx.scan_raw(&Key::download_dues(download.id), None, 2 * NAMED_MAX + 1)?;
             let mut due_for: Vec<_> = rows
@@ -243,7 +252,7 @@ impl Task for ListDownloads {
             views.push(DownloadView {
                 download,
                 due_for,
-                is_cut,
+                is_truncated: is_cut,
             });
         }
 
@@ -261,13 +270,13 @@ impl Task for ForgetDownload {
     type Output = bool;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
-        about::require_company(tx)?;
-        let id = Download::named(tx, &self.0)?.id;
+        subject::require_company(tx)?;
+        let id = Download::find_by_prefix(tx, &self.0)?.id;
         let download_key = Key::download(id);
         let rows = tx.scan_raw(&download_key, Some(&download_key), FORGOTTEN_AT_ONCE)?;
         for (key, _) in &rows {
             tx.delete(key);
-            tx.delete(&Key::downloads_of(key.last_id().into()).and(id.as_bytes()));
+            tx.delete(&Key::downloads_of(key.last_id().into()).join(id.as_bytes()));
         }
 
         let is_done = rows.len() < FORGOTTEN_AT_ONCE;

@@ -10,19 +10,19 @@ use std::time::Duration;
 use crate::{
     model::{id::GrantId, limits::SELECTORS_MAX, time::Timestamp},
     peer::{
-        capabilities::unless_too_old,
+        capabilities::ignore_peer_too_old,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::{PeerRef, Relationship},
     },
     sharing::{
         grant::{Ended, Grant},
         holding,
-        revocation::{close_expired, take_back},
+        revocation::{close_expired, revoke},
     },
     step::{
-        command::{Direction, Purge},
+        command::{Direction, PurgeState},
         job::Announce,
         store::StoreResult,
         table::Key,
@@ -33,30 +33,30 @@ use crate::{
 
 const ENDS_AT_ONCE: usize = 64;
 /// An older holder whose clock is this close to the end is left to expire the grant itself.
-const NEAR_ENOUGH: Duration = Duration::from_secs(30);
+const CLOCK_TOLERANCE: Duration = Duration::from_secs(30);
 
 /// Ends a grant of ours that has expired by our clock, and notifies its holder.
-pub(crate) fn end(
+pub(crate) fn expire(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
     end: Timestamp,
 ) -> StepResult<()> {
     close_expired(tx, peer, grant, end)?;
-    tell(tx, peer, grant)
+    notify_holder(tx, peer, grant)
 }
 
 /// Tells the holder that a grant expired here, unless it has already confirmed the purge.
-fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<()> {
+fn notify_holder(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<()> {
     let Some(end) = grant.not_after else {
         return Ok(());
     };
-    if grant.purge != Purge::Awaited {
+    if grant.purge != PurgeState::Awaited {
         return Ok(());
     }
 
-    let own_log = log::own(tx, peer)?;
-    match unless_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
+    let own_log = log::load_own(tx, peer)?;
+    match ignore_peer_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
         Some(sequence) => {
             grant.revoked_in = Some((own_log.log, sequence));
             grant.save(tx);
@@ -70,13 +70,13 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<(
 
 /// Announces expiries that an earlier release did not announce. Only grants whose end is still in
 /// the future by the corrected clock matter.
-pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    for mut grant in Grant::with(tx, peer.id)? {
+pub(crate) fn announce_early_expiries(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    for mut grant in Grant::load_all_with(tx, peer.id)? {
         if grant.direction == Direction::Given
             && grant.revoked_in.is_none()
             && grant.ended_early(tx.wall())
         {
-            tell(tx, peer, &mut grant)?;
+            notify_holder(tx, peer, &mut grant)?;
         }
     }
     Ok(())
@@ -84,26 +84,26 @@ pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> StepResul
 
 /// Settles the grants that have expired by our clock only. `trusted_head_at` is the time of the
 /// peer's head that we trust, and `peer_now` is the time that the peer's clock has just shown.
-pub(crate) fn confirm(
+pub(crate) fn settle_overdue(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     trusted_head_at: Timestamp,
     peer_now: Option<Timestamp>,
 ) -> StepResult<()> {
     for (key, _) in tx.scan_raw(&Key::overdue_of(peer.id), None, ENDS_AT_ONCE)? {
-        let end = Timestamp::from_millis(key.number(16));
-        match Grant::find(tx, peer.id, GrantId::from_bytes(key.sixteen(24)))? {
+        let end = Timestamp::from_millis(key.u64_at(16));
+        match Grant::find(tx, peer.id, GrantId::from_bytes(key.id_at(24)))? {
             Some(mut grant) if grant.direction == Direction::Given => {
                 let Some(peer_now) = peer_now else { continue };
-                if peer_now.after(NEAR_ENOUGH) < end && grant.can_be_taken_back() {
-                    let indexes = grant.live_selectors();
-                    take_back(tx, peer, &mut grant, &indexes)?;
+                if peer_now.after(CLOCK_TOLERANCE) < end && grant.is_revocable() {
+                    let indexes = grant.live_indexes();
+                    revoke(tx, peer, &mut grant, &indexes)?;
                 }
             }
             Some(_) if end > trusted_head_at => continue,
             Some(mut grant) if grant.ended.is_none() => {
                 let ended = Ended::Expired { at: end };
-                holding::drop_all(tx, peer, &mut grant, ended, Announce::Tell)?;
+                holding::drop_all(tx, peer, &mut grant, ended, Announce::Notify)?;
             }
             Some(_) | None => {}
         }
@@ -114,7 +114,7 @@ pub(crate) fn confirm(
 
 /// Ends a grant of ours that the holder has dropped entirely because it expired there. Our own
 /// clock may have been set back since.
-pub(crate) fn ended_there(
+pub(crate) fn end_if_expired_at_holder(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
@@ -122,7 +122,7 @@ pub(crate) fn ended_there(
 ) -> StepResult<()> {
     let is_all_dropped = grant.ended.is_none()
         && grant
-            .live_selectors()
+            .live_indexes()
             .iter()
             .all(|index| dropped.contains(index));
     match grant.not_after.filter(|end| is_all_dropped && *end <= at) {
@@ -133,12 +133,14 @@ pub(crate) fn ended_there(
 
 impl EntryHandler for Expired {
     type Row = Grant;
-    const LINES: Lines = &[("log-expired", &["selectors"])];
+    const LINES: LogMessages = &[("log-expired", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        Ok(Grant::find_as(tx, peer.id, self.grant, Direction::Held)?
-            .filter(|grant| grant.not_after.is_some()))
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
+        Ok(
+            Grant::find_with_direction(tx, peer.id, self.grant, Direction::Held)?
+                .filter(|grant| grant.not_after.is_some()),
+        )
     }
 
     fn apply(
@@ -153,24 +155,24 @@ impl EntryHandler for Expired {
             let ended = Ended::Expired {
                 at: end.min(tx.wall()),
             };
-            holding::drop_all(tx, peer, &mut grant, ended, Announce::Tell)?;
+            holding::drop_all(tx, peer, &mut grant, ended, Announce::Notify)?;
         }
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let live = names
-            .case::<Grant>(self.grant)?
-            .map(|grant| grant.live_selectors())
+            .find_case::<Grant>(self.grant)?
+            .map(|grant| grant.live_indexes())
             .filter(|live| !live.is_empty());
-        names.of_grant(
+        names.grant_line(
             "log-expired",
             self.grant,
             live.unwrap_or_else(|| (0..).take(SELECTORS_MAX).collect()),
         )
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }

@@ -14,10 +14,10 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{codec::Coded, id::RelationshipId, path::Selector, refusal::Refusal, time::Timestamp},
     peer::{
-        about,
-        chosen::{Chosen, normalised},
+        chosen_labels::{ChosenLabels, normalise_label},
         incarnation,
         relationship::Relationship,
+        subject,
     },
     step::{
         command::PeerState,
@@ -31,7 +31,7 @@ use crate::{
 /// Most people on one page of the feed.
 pub const PAGE_MAX: usize = 1_000;
 /// How many activities of customers are retained: more than a screen shows.
-const ACTIVITY_KEPT: u64 = 200;
+const ACTIVITY_RETAINED: u64 = 200;
 
 /// A position in the feed. Its text is opaque.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -66,23 +66,23 @@ impl FromStr for Cursor {
 
 /// The end of the feed.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Head {
+pub(crate) struct FeedHead {
     pub(crate) last: Cursor,
     /// The number of the newest [`Activity`].
     activity: u64,
 }
 
-impl Coded for Head {}
+impl Coded for FeedHead {}
 
-impl Head {
+impl FeedHead {
     /// Loads the head, if the feed has one yet.
     pub(crate) fn find(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
         tx.get(&Key::meta("feed"))
     }
 
     /// Loads the head of a company's feed. Refuses in a person's home.
-    pub(crate) fn of(tx: &Tx<'_>) -> StepResult<Self> {
-        about::require_company(tx)?;
+    pub(crate) fn load_for_company(tx: &Tx<'_>) -> StepResult<Self> {
+        subject::require_company(tx)?;
         Ok(Self::find(tx)?.unwrap_or_default())
     }
 
@@ -91,7 +91,7 @@ impl Head {
     }
 
     /// Invalidates all cursors that were issued so far.
-    pub(crate) fn begin_era(mut self, tx: &mut Tx<'_>) {
+    pub(crate) fn begin_new_era(mut self, tx: &mut Tx<'_>) {
         self.last.era = tx.rng.next_u32();
         self.save(tx);
     }
@@ -101,17 +101,17 @@ impl Head {
     fn allocate_activity_key(&mut self, tx: &mut Tx<'_>) -> Key {
         self.activity += 1;
         self.save(tx);
-        if let Some(oldest) = self.activity.checked_sub(ACTIVITY_KEPT) {
+        if let Some(oldest) = self.activity.checked_sub(ACTIVITY_RETAINED) {
             tx.delete(&Key::activity(oldest));
         }
         Key::activity(self.activity)
     }
 
-    pub(crate) fn knows(&self, cursor: Cursor) -> bool {
+    pub(crate) fn has_issued(&self, cursor: Cursor) -> bool {
         cursor.era == self.last.era && cursor.position <= self.last.position
     }
 
-    pub(crate) fn at(&self, position: u64) -> Cursor {
+    pub(crate) fn cursor_at(&self, position: u64) -> Cursor {
         Cursor {
             position,
             ..self.last
@@ -121,45 +121,45 @@ impl Head {
 
 /// A customer's position in the feed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Listed {
+pub(crate) struct FeedEntry {
     pub(crate) position: u64,
     pub(crate) at: Timestamp,
     /// A head of the customer from this time on renews a lease by enough to move the row.
     pub(crate) renewed_from: Option<Timestamp>,
 }
 
-impl Coded for Listed {}
+impl Coded for FeedEntry {}
 
 /// Moves a customer to the end of the feed. In a person's home it does nothing.
-pub(crate) fn moved(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
-    if about::is_companys(tx)? {
-        list(tx, person)
+pub(crate) fn mark_changed(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
+    if subject::is_company(tx)? {
+        move_to_end(tx, person)
     } else {
         Ok(())
     }
 }
 
 /// Puts a customer at the end of the feed.
-pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
-    let mut head = Head::find(tx)?.unwrap_or_default();
-    if let Some(before) = tx.get::<Listed>(&Key::listed(person))? {
+pub fn move_to_end(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
+    let mut head = FeedHead::find(tx)?.unwrap_or_default();
+    if let Some(before) = tx.get::<FeedEntry>(&Key::feed_position_of(person))? {
         tx.delete(&Key::feed(before.position, person));
     }
 
     head.last.position += 1;
     tx.put_raw(&Key::feed(head.last.position, person), Vec::new());
-    let listed = Listed {
+    let listed = FeedEntry {
         position: head.last.position,
         at: tx.wall(),
         renewed_from: None,
     };
-    tx.put(&Key::listed(person), &listed);
+    tx.put(&Key::feed_position_of(person), &listed);
     head.save(tx);
     Ok(())
 }
 
 /// Loads up to `limit` people after a position, each with their own position.
-pub(crate) fn after(
+pub(crate) fn people_after(
     tx: &Tx<'_>,
     position: u64,
     limit: usize,
@@ -214,16 +214,19 @@ impl Task for ReadFeed {
     type Output = FeedPage;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<FeedPage> {
-        let head = Head::of(tx)?;
-        let valid_cursor = self.after.filter(|cursor| head.knows(*cursor));
-        let mut cursor = valid_cursor.unwrap_or(head.at(0));
+        let head = FeedHead::load_for_company(tx)?;
+        let valid_cursor = self.after.filter(|cursor| head.has_issued(*cursor));
+        let mut cursor = valid_cursor.unwrap_or(head.cursor_at(0));
 
         let mut people = Vec::new();
-        let page = after(tx, cursor.position, self.limit.min(PAGE_MAX))?;
-        tx.prefetch([Table::Chosen], page.iter().map(|(_, person)| *person))?;
+        let page = people_after(tx, cursor.position, self.limit.min(PAGE_MAX))?;
+        tx.prefetch([Table::ChosenNames], page.iter().map(|(_, person)| *person))?;
         for (position, person) in page {
             cursor.position = position;
-            people.push((person, Chosen::of(tx, person)?.number()));
+            people.push((
+                person,
+                ChosenLabels::load_or_default(tx, person)?.customer_or_account(),
+            ));
         }
 
         Ok(FeedPage {
@@ -236,25 +239,25 @@ impl Task for ReadFeed {
 
 /// Like [`ReadFeed`], but reads no row of the people, so that its page can be long.
 #[derive(Debug)]
-pub struct ListMoved {
+pub struct ListChanged {
     /// The cursor that the previous page returned.
     pub after: Cursor,
     /// The most people to list.
     pub limit: usize,
 }
 
-impl Task for ListMoved {
+impl Task for ListChanged {
     type Output = (Vec<RelationshipId>, Cursor);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let head = Head::of(tx)?;
-        let from = if head.knows(self.after) {
+        let head = FeedHead::load_for_company(tx)?;
+        let from = if head.has_issued(self.after) {
             self.after.position
         } else {
             0
         };
-        let page = after(tx, from, self.limit)?;
-        let cursor = head.at(page.last().map_or(from, |(position, _)| *position));
+        let page = people_after(tx, from, self.limit)?;
+        let cursor = head.cursor_at(page.last().map_or(from, |(position, _)| *position));
         Ok((page.into_iter().map(|(_, person)| person).collect(), cursor))
     }
 }
@@ -270,8 +273,8 @@ impl Task for FindPerson {
     type Output = RelationshipId;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
-        match RelationshipId::whole(&self.0) {
-            Some(person) if tx.has(&Key::listed(person))? => Ok(person),
+        match RelationshipId::parse(&self.0) {
+            Some(person) if tx.has(&Key::feed_position_of(person))? => Ok(person),
             _ => Err(Refusal::NoPerson {
                 id: self.0.chars().take(64).collect(),
             }
@@ -296,15 +299,15 @@ impl Task for ListPeople {
     type Output = Vec<(RelationshipId, Option<String>, PeerState, bool)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let number_filter = self.customer.as_deref().map(normalised);
+        let number_filter = self.customer.as_deref().map(normalise_label);
         let ids = match &number_filter {
-            Some(number) => Chosen::holders(tx, number)?,
+            Some(number) => ChosenLabels::peers_with_label(tx, number)?,
             None => listed_ids(tx, self.after, self.limit)?,
         };
         let ids = ids.into_iter().filter(|id| Some(*id) > self.after);
         let mut people = Vec::new();
         tx.prefetch(
-            [Table::Chosen, Table::Relationships],
+            [Table::ChosenNames, Table::Relationships],
             ids.clone().take(self.limit),
         )?;
 
@@ -312,9 +315,9 @@ impl Task for ListPeople {
             if people.len() == self.limit {
                 break;
             }
-            let number = Chosen::of(tx, id)?.number();
-            let is_match =
-                number_filter.is_none() || (number_filter == number && tx.has(&Key::listed(id))?);
+            let number = ChosenLabels::load_or_default(tx, id)?.customer_or_account();
+            let is_match = number_filter.is_none()
+                || (number_filter == number && tx.has(&Key::feed_position_of(id))?);
             if !is_match {
                 continue;
             }
@@ -335,9 +338,9 @@ fn listed_ids(
     count: usize,
 ) -> StoreResult<Vec<RelationshipId>> {
     // A customer has up to two rows in this table: their position, and then their last activity.
-    let after = after.map(Key::last_deed);
+    let after = after.map(Key::last_activity);
     let rows = tx.scan_raw(
-        &Key::table(Table::Listed),
+        &Key::table(Table::FeedPositions),
         after.as_ref(),
         count.saturating_mul(2),
     )?;
@@ -369,7 +372,7 @@ pub struct Activity {
     /// The customer.
     pub person: RelationshipId,
     /// What they did.
-    pub deed: ActivityKind,
+    pub kind: ActivityKind,
     /// The selectors concerned, at most 16.
     pub selectors: Vec<Selector>,
     /// When it arrived, by our clock.
@@ -380,7 +383,7 @@ impl Coded for Activity {}
 
 /// Notes what a customer did, and moves them to the end of the feed. In a person's home it does
 /// nothing.
-pub(crate) fn did(
+pub(crate) fn record_activity(
     tx: &mut Tx<'_>,
     person: RelationshipId,
     kind: ActivityKind,
@@ -392,23 +395,23 @@ pub(crate) fn did(
     /// the others.
     const RECENT_LINES: usize = 8;
 
-    if !about::is_companys(tx)? {
+    if !subject::is_company(tx)? {
         return Ok(());
     }
 
-    list(tx, person)?;
+    move_to_end(tx, person)?;
     let mut activity = Activity {
         person,
-        deed: kind,
+        kind,
         selectors,
         at: tx.wall(),
     };
     let recent = tx.scan::<Activity>(&Key::table(Table::Activity), None, RECENT_LINES)?;
-    let mut head = Head::find(tx)?.unwrap_or_default();
+    let mut head = FeedHead::find(tx)?.unwrap_or_default();
     let find_recent = |kind| {
         recent
             .iter()
-            .find(|(_, other)| other.person == person && other.deed == kind)
+            .find(|(_, other)| other.person == person && other.kind == kind)
     };
 
     // Selectors that were lent and then revoked must not be shown as lent now, nor the other way
@@ -435,13 +438,13 @@ pub(crate) fn did(
 
     activity.selectors.truncate(SELECTORS_MAX);
     tx.put(&key, &activity);
-    tx.put(&Key::last_deed(person), &activity);
+    tx.put(&Key::last_activity(person), &activity);
     Ok(())
 }
 
 /// What a customer did last. `None` if that was before the company had a feed.
-pub fn last_deed(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Option<Activity>> {
-    tx.get(&Key::last_deed(person))
+pub fn last_activity(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Option<Activity>> {
+    tx.get(&Key::last_activity(person))
 }
 
 /// Lists the latest activities of a company's customers, newest first and at most 200.
@@ -452,7 +455,7 @@ impl Task for RecentActivity {
     type Output = Vec<Activity>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Activity>> {
-        let mut all = tx.rows::<Activity>(&Key::table(Table::Activity))?;
+        let mut all = tx.scan_values::<Activity>(&Key::table(Table::Activity))?;
         all.sort_by_key(|activity| std::cmp::Reverse(activity.at));
         Ok(all)
     }

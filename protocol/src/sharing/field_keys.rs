@@ -30,7 +30,7 @@ impl Coded for FieldKeyRow {}
 
 /// Encodes keys as a plaintext payload, which the log then seals. The keys that are passed in are
 /// wiped.
-pub(crate) fn keys_payload(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u8>> {
+pub(crate) fn encode_keys(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u8>> {
     let mut payload = KeysPayload { keys };
     let bytes = allod_crypto::Zeroizing::new(payload.encode());
     payload.keys.zeroize();
@@ -61,19 +61,19 @@ pub(crate) fn send_keys(
         grant: grant.id,
         keys: epochs,
     };
-    let payload = keys_payload(keys);
+    let payload = encode_keys(keys);
     let sequence = log::append(tx, relationship, &body, Some(&payload))?;
-    Ok(flight::note_flight(tx, relationship, grant, sequence)?)
+    Ok(flight::mark_in_flight(tx, relationship, grant, sequence)?)
 }
 
 /// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry.
 /// Returns the selectors.
-pub(crate) fn next_epoch(
+pub(crate) fn rotate_keys(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
 ) -> StepResult<Vec<u16>> {
-    let indexes = grant.live_selectors();
+    let indexes = grant.live_indexes();
     destroy_keys(tx, grant.scoped(), &indexes)?;
     for index in &indexes {
         let lent = &mut grant.selectors[usize::from(*index)];
@@ -81,7 +81,7 @@ pub(crate) fn next_epoch(
         let key = SecretKey::random(tx.rng);
         tx.put(
             &Key::field_key(grant.relationship.scope(grant.id), *index, lent.epoch),
-            &FieldKeyRow(StoredKey::keep(&key)),
+            &FieldKeyRow(StoredKey::from_key(&key)),
         );
     }
 
@@ -97,10 +97,10 @@ pub(crate) fn destroy_keys(
 ) -> StoreResult<()> {
     let prefix = match indexes {
         [index] => Key::field_keys_of(grant, *index),
-        _ => Key::table(Table::FieldKeys).and(grant.as_bytes()),
+        _ => Key::table(Table::FieldKeys).join(grant.as_bytes()),
     };
-    for key in tx.keys(&prefix)? {
-        if indexes.contains(&key.selector()) {
+    for key in tx.scan_keys(&prefix)? {
+        if indexes.contains(&key.selector_index()) {
             tx.delete(&key);
         }
     }
@@ -108,7 +108,7 @@ pub(crate) fn destroy_keys(
 }
 
 /// Loads a selector's key for one epoch. `None` if it was destroyed or never arrived.
-pub(crate) fn field_key(
+pub(crate) fn load_field_key(
     tx: &Tx<'_>,
     grant: Scoped<GrantId>,
     index: u16,
@@ -130,7 +130,7 @@ pub(crate) fn destroy_older_keys(
     if epoch == 0 {
         return Ok(());
     }
-    for key in tx.keys(&Key::field_keys_of(grant, index))? {
+    for key in tx.scan_keys(&Key::field_keys_of(grant, index))? {
         if key < Key::field_key(grant, index, epoch) {
             tx.delete(&key);
         }

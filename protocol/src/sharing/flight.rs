@@ -9,8 +9,8 @@ use crate::{
     peer::{case::Case, log, relationship::Relationship},
     sharing::grant::Grant,
     step::{
-        command::Whose,
-        short_id::ShownRow,
+        command::RecordSubject,
+        short_id::ShownIdRow,
         store::StoreResult,
         table::{Key, Table},
         tx::Tx,
@@ -26,28 +26,28 @@ pub(crate) struct FlightRow {
 impl Coded for FlightRow {}
 
 /// Records that an entry carries a payload of this grant, until the peer acknowledges it.
-pub fn note_flight(
+pub fn mark_in_flight(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
     sequence: u64,
 ) -> StoreResult<()> {
     grant.unacknowledged.push(sequence);
-    let log = log::own(tx, relationship)?.log;
+    let log = log::load_own(tx, relationship)?.log;
     tx.put(&Key::flight(log, sequence), &FlightRow { grant: grant.id });
     Ok(())
 }
 
 /// The open grants with a payload in flight that may hold a record about one of these. Records
 /// about single peers cost only a look at the grants of those peers.
-pub(crate) fn under_way(
+pub(crate) fn grants_in_flight(
     tx: &Tx<'_>,
-    about: impl IntoIterator<Item = Whose>,
+    about: impl IntoIterator<Item = RecordSubject>,
 ) -> StoreResult<Vec<Grant>> {
     let single_peers: Option<BTreeSet<_>> = about
         .into_iter()
         .map(|whose| match whose {
-            Whose::Peer(peer) => Some(peer),
+            RecordSubject::Peer(peer) => Some(peer),
             _ => None,
         })
         .collect();
@@ -55,7 +55,7 @@ pub(crate) fn under_way(
     let mut grants = Vec::new();
     if let Some(peers) = single_peers {
         for peer in peers {
-            grants.extend(Grant::open_with(tx, peer)?);
+            grants.extend(Grant::load_open_with(tx, peer)?);
         }
     } else {
         let flights = tx.scan_all::<FlightRow>(&Key::table(Table::Flights))?;
@@ -64,7 +64,7 @@ pub(crate) fn under_way(
             .map(|(_, flight)| flight.grant)
             .collect();
         for id in ids {
-            if let Some(ShownRow { relationship, .. }) = tx.get(&Key::grant_id(id))? {
+            if let Some(ShownIdRow { relationship, .. }) = tx.get(&Key::shown_grant_id(id))? {
                 grants.extend(Grant::find(tx, relationship, id)?);
             }
         }
@@ -76,12 +76,12 @@ pub(crate) fn under_way(
 
 /// Drops the oldest unfetched answers to live reads, so that one more fits. Their reader has
 /// stopped waiting.
-pub(crate) fn make_room_for_an_answer(
+pub(crate) fn drop_oldest_answers(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
 ) -> StoreResult<()> {
-    let log = log::own(tx, relationship)?.log;
+    let log = log::load_own(tx, relationship)?.log;
     let excess = (grant.unacknowledged.len() + 1).saturating_sub(UNFETCHED_ANSWERS_MAX);
     for sequence in grant.unacknowledged.drain(..excess) {
         log::drop_payload(tx, relationship.id.scope(log), sequence);

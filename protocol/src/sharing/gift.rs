@@ -23,11 +23,11 @@ use crate::{
         refusal::Refusal,
         value::Value,
     },
-    peer::{about, case::Case, relationship::Relationship},
+    peer::{case::Case, relationship::Relationship, subject},
     record,
     sharing::grant::Grant,
     step::{
-        command::{Gone, Mode},
+        command::{Mode, RecordRemoval},
         store::StoreResult,
         table::Key,
         tx::{StepError, StepResult, Tx},
@@ -41,7 +41,7 @@ pub const ID_PREFIX: &str = "given-";
 const ID_LETTERS: usize = 12;
 const RECORDS_PER_STEP: usize = 100;
 /// The kinds of records that are summed. [`LABELS`] lists the fields by which sums group them.
-const SUMMED: [&str; 3] = ["transaction", "consumption", "steps"];
+const SUMMED_KINDS: [&str; 3] = ["transaction", "consumption", "steps"];
 const LABELS: [&str; 10] = [
     "account",
     "booking_text",
@@ -75,7 +75,7 @@ struct CountRow(u64);
 impl Coded for CountRow {}
 
 /// The gift counter. It increases with each delivery of a gift and each acceptance of a giver.
-pub(crate) fn count(tx: &Tx<'_>) -> StoreResult<u64> {
+pub(crate) fn load_counter(tx: &Tx<'_>) -> StoreResult<u64> {
     Ok(tx
         .get::<CountRow>(&Key::meta("gifts"))?
         .map_or(0, |row| row.0))
@@ -86,7 +86,11 @@ pub(crate) fn count(tx: &Tx<'_>) -> StoreResult<u64> {
 /// # Panics
 /// If the selector is a column and `record` is `None`.
 #[must_use]
-pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudonym>) -> FieldPath {
+pub fn local_path(
+    giver: &Relationship,
+    selector: &Selector,
+    record: Option<Pseudonym>,
+) -> FieldPath {
     let record_with_id = |id: &str| RecordPath {
         kind: selector.kind().clone(),
         id: RecordId::parse(id).expect("a pseudonym is a plain id"),
@@ -131,7 +135,7 @@ pub fn is_given(record: &RecordPath) -> bool {
 }
 
 /// Writes the values of one delivery of a gift.
-pub(crate) fn keep(
+pub(crate) fn store_delivery(
     tx: &mut Tx<'_>,
     giver: &Relationship,
     grant: &Grant,
@@ -143,24 +147,24 @@ pub(crate) fn keep(
 
     acceptance::note_giver(tx, grant)?;
     for (path, value) in &mut values {
-        bound_label(path, value);
+        truncate_label(path, value);
         // A value from an answer to a rights request counts again whenever the field has that
         // value.
         if let Some((by, digest)) = tx
-            .get::<GiftRow>(&key(tx, &path.record, &path.field))?
+            .get::<GiftRow>(&gift_key(tx, &path.record, &path.field))?
             .and_then(|row| row.last)
-            && acceptance::giver(tx, by)?.is_none()
+            && acceptance::unsolicited_giver(tx, by)?.is_none()
         {
             acceptance::note_answered(tx, path, digest);
         }
     }
-    write(tx, giver, grant.scoped(), values)
+    write_values(tx, giver, grant.scoped(), values)
 }
 
 /// Shortens the value of a field by which sums are grouped to [`LABEL_MAX_BYTES`].
-fn bound_label(path: &FieldPath, value: &mut Value) {
+fn truncate_label(path: &FieldPath, value: &mut Value) {
     const ELLIPSIS: &str = "…";
-    if SUMMED.contains(&path.record.kind.as_str()) && LABELS.contains(&path.field.as_str()) {
+    if SUMMED_KINDS.contains(&path.record.kind.as_str()) && LABELS.contains(&path.field.as_str()) {
         let text = value.to_string();
         if text.len() > LABEL_MAX_BYTES {
             let end = text.floor_char_boundary(LABEL_MAX_BYTES - ELLIPSIS.len());
@@ -170,7 +174,7 @@ fn bound_label(path: &FieldPath, value: &mut Value) {
 }
 
 /// Writes given values as one delivery. `origin` is the grant or rights request that brought them.
-fn write(
+fn write_values(
     tx: &mut Tx<'_>,
     giver: &Relationship,
     origin: Scoped<GrantId>,
@@ -180,12 +184,12 @@ fn write(
         return Ok(());
     }
 
-    let delivery = acceptance::advance(tx)?;
+    let delivery = acceptance::increment_counter(tx)?;
     let source = format!("{SOURCE_PREFIX}{}", giver.petname);
     for (path, value) in values {
-        let record_key = key(tx, &path.record, &FieldName::id());
-        let field_key = key(tx, &path.record, &path.field);
-        let row = record::row_of(tx, &path.record)?;
+        let record_key = gift_key(tx, &path.record, &FieldName::id());
+        let field_key = gift_key(tx, &path.record, &path.field);
+        let row = record::find_row(tx, &path.record)?;
         if row.is_some() && !tx.has(&record_key)? {
             // The person made a record of this name, perhaps by importing an export.
             continue;
@@ -204,11 +208,11 @@ fn write(
         let field_exists =
             row.is_some_and(|row| row.fields.iter().any(|field| field.name == path.field));
         let arrival = if field_exists {
-            arrival(tx, &path.record, &path.field)?
+            arrival_number(tx, &path.record, &path.field)?
         } else {
             delivery
         };
-        let written = match record::write(tx, &path, value, &source) {
+        let written = match record::write_field(tx, &path, value, &source) {
             // Refusing the entry would block the giver's log for good.
             Err(StepError::Refused(Refusal::TooManyFields { .. })) => continue,
             written => written?,
@@ -223,20 +227,20 @@ fn write(
         }
 
         tx.put(&field_key, &GiftRow { arrival, last });
-        tx.received.push(written);
+        tx.received_fields.push(written);
     }
     Ok(())
 }
 
 /// Writes the values that answer a rights request. They come with the giver's paths, and their
 /// local paths are returned.
-pub(crate) fn keep_answer(
+pub(crate) fn store_answer(
     tx: &mut Tx<'_>,
     giver: &Relationship,
     request: [u8; 16],
     values: Vec<(FieldPath, Option<Pseudonym>, Value)>,
 ) -> StepResult<Vec<FieldPath>> {
-    let open_grants: Vec<_> = Grant::open_with(tx, giver.id)?
+    let open_grants: Vec<_> = Grant::load_open_with(tx, giver.id)?
         .iter()
         .map(Grant::scoped)
         .collect();
@@ -248,32 +252,32 @@ pub(crate) fn keep_answer(
             kind: givers_path.record.kind.clone(),
             field: givers_path.field.clone(),
         };
-        let mut path = path_of(giver, &Selector::Field(givers_path), None);
+        let mut path = local_path(giver, &Selector::Field(givers_path), None);
 
         // A record goes where a gift by name has stored it, and otherwise where a gift by `*`
         // would.
-        if pseudonym.is_some() && !tx.has(&key(tx, &path.record, &FieldName::id()))? {
-            path = path_of(giver, &column, pseudonym);
+        if pseudonym.is_some() && !tx.has(&gift_key(tx, &path.record, &FieldName::id()))? {
+            path = local_path(giver, &column, pseudonym);
         }
 
         // An answer may be weeks old. It must not replace a value that an active gift updates, or
         // the person's correction of the same value.
         let last = tx
-            .get::<GiftRow>(&key(tx, &path.record, &path.field))?
+            .get::<GiftRow>(&gift_key(tx, &path.record, &path.field))?
             .and_then(|row| row.last);
         let is_known = last.is_some_and(|(origin, digest)| {
             open_grants.contains(&origin) || digest == tx.value_tag(&value)
         });
-        if !is_known || record::present(tx, &path)?.is_none() {
+        if !is_known || record::current_value(tx, &path)?.is_none() {
             to_write.push((path.clone(), value));
         } else {
             acceptance::note_answered(tx, &path, tx.value_tag(&value));
-            tx.note_changed(&path.record);
+            tx.note_record_changed(&path.record);
         }
         paths.push(path);
     }
 
-    write(
+    write_values(
         tx,
         giver,
         giver.id.scope(GrantId::from_bytes(request)),
@@ -294,15 +298,15 @@ pub(crate) fn is_withheld(
     let Selector::Column { field, .. } = selector else {
         return Ok(false);
     };
-    if is_unnamed(tx, grant, record, field)? {
+    if is_not_given_individually(tx, grant, record, field)? {
         return Ok(true);
     }
     if !is_given(record) {
         return Ok(false);
     }
 
-    let arrived_later = arrival(tx, record, field)? > grant.gifts_before;
-    Ok(arrived_later || !acceptance::counts_for(tx, grant, record, field)?)
+    let arrived_later = arrival_number(tx, record, field)? > grant.gifts_before;
+    Ok(arrived_later || !acceptance::is_accepted_for(tx, grant, record, field)?)
 }
 
 /// Whether [`is_withheld`] has been true since the grant began. If not, the holder may have a value
@@ -316,31 +320,31 @@ pub(crate) fn was_always_withheld(
     let Selector::Column { field, .. } = selector else {
         return Ok(false);
     };
-    if is_unnamed(tx, grant, record, field)? {
+    if is_not_given_individually(tx, grant, record, field)? {
         return Ok(true);
     }
     if !is_given(record) {
         return Ok(false);
     }
 
-    let arrived_later = arrival(tx, record, field)? > grant.gifts_before;
-    Ok(arrived_later || !acceptance::counted_for(tx, grant, record, field)?)
+    let arrived_later = arrival_number(tx, record, field)? > grant.gifts_before;
+    Ok(arrived_later || !acceptance::was_ever_accepted_for(tx, grant, record, field)?)
 }
 
 /// Whether the grant covers only fields that were given one by one, and this is not one of them.
-fn is_unnamed(
+fn is_not_given_individually(
     tx: &Tx<'_>,
     grant: &Grant,
     record: &RecordPath,
     field: &FieldName,
 ) -> StoreResult<bool> {
-    Ok(grant.is_record_by_record && !about::given(tx, record)?.contains(field))
+    Ok(grant.is_record_by_record && !subject::given_fields(tx, record)?.contains(field))
 }
 
 /// The delivery that brought a field, or else its record; 0 if neither was given.
-fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreResult<u64> {
+fn arrival_number(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreResult<u64> {
     let arrival_of = |field: &FieldName| -> StoreResult<u64> {
-        let row = tx.get::<GiftRow>(&key(tx, record, field))?;
+        let row = tx.get::<GiftRow>(&gift_key(tx, record, field))?;
         Ok(row.map_or(0, |row| row.arrival))
     };
     Ok(arrival_of(field)?.max(arrival_of(&FieldName::id())?))
@@ -348,11 +352,11 @@ fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreResult<u
 
 /// Removes one page of the values that a grant gave, except those that the person overwrote or that
 /// an answer also held. Returns them, and the record to continue after.
-pub(crate) fn remove(
+pub(crate) fn remove_page(
     tx: &mut Tx<'_>,
     grant: &Grant,
     after: Option<&RecordPath>,
-) -> StepResult<(Vec<Gone>, Option<RecordPath>)> {
+) -> StepResult<(Vec<RecordRemoval>, Option<RecordPath>)> {
     // An earlier release stored some kinds that are now reserved under their own name.
     let kinds = grant.selectors.iter().map(|lent| lent.selector.kind());
     let kinds: BTreeSet<Kind> = kinds
@@ -366,12 +370,12 @@ pub(crate) fn remove(
     {
         let mut last = None;
         let after_in_kind = after.filter(|after| after.kind == *kind);
-        for row in record::chunk(tx, kind, after_in_kind, RECORDS_PER_STEP)? {
+        for row in record::scan_kind(tx, kind, after_in_kind, RECORDS_PER_STEP)? {
             let record = RecordPath {
                 kind: row.kind,
                 id: row.id,
             };
-            let whose = about::whose(tx, &record)?;
+            let whose = subject::load_subject(tx, &record)?;
 
             let mut fields = Vec::new();
             for field in &row.fields {
@@ -383,9 +387,9 @@ pub(crate) fn remove(
             }
 
             if !fields.is_empty() {
-                gone.push(Gone {
+                gone.push(RecordRemoval {
                     record: record.clone(),
-                    whose,
+                    subject: whose,
                     fields,
                 });
             }
@@ -407,7 +411,7 @@ fn came_only_from(
     record: &RecordPath,
     field: &FieldName,
 ) -> StoreResult<bool> {
-    let row = tx.get::<GiftRow>(&key(tx, record, field))?;
+    let row = tx.get::<GiftRow>(&gift_key(tx, record, field))?;
     let Some((origin, digest)) = row.and_then(|row| row.last) else {
         return Ok(false);
     };
@@ -417,7 +421,7 @@ fn came_only_from(
 
 /// The message id for an entry about this grant. A gift is never described as lent, revoked or
 /// dropped.
-pub(crate) fn log_line(grant: &Grant, usual_id: &'static str) -> &'static str {
+pub(crate) fn log_message_id(grant: &Grant, usual_id: &'static str) -> &'static str {
     match (grant.mode, usual_id) {
         (Mode::Give, "log-granted") => "log-gift",
         (Mode::Give, "log-revoked" | "log-expired") => "log-gift-stopped",
@@ -427,6 +431,6 @@ pub(crate) fn log_line(grant: &Grant, usual_id: &'static str) -> &'static str {
     }
 }
 
-fn key(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Key {
+fn gift_key(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Key {
     Key::gift(tx.record_tag(record), tx.field_tag(field))
 }

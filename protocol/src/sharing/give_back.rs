@@ -7,7 +7,7 @@ use crate::{
     model::{id::GrantId, limits::SELECTORS_MAX, refusal::Refusal},
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
     },
@@ -28,12 +28,12 @@ use crate::{
 };
 
 /// Finds a grant by a prefix of its id, and refuses unless we are its holder.
-pub(crate) fn held(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Grant> {
-    let grant = Grant::named(tx, id_prefix)?;
+pub(crate) fn find_held(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Grant> {
+    let grant = Grant::find_by_prefix(tx, id_prefix)?;
     match grant.direction {
         Direction::Held => Ok(grant),
         Direction::Given => Err(Refusal::OwnGrant {
-            id: grant.shown.to_string(),
+            id: grant.shown_id.to_string(),
         }
         .into()),
     }
@@ -41,29 +41,29 @@ pub(crate) fn held(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Grant> {
 
 /// Ends a grant that we hold. Returns the sequence of the `GaveBack` entry.
 pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<u64> {
-    end_here(tx, peer, grant)?;
+    end_locally(tx, peer, grant)?;
     log::append(tx, peer, &GaveBack { grant: grant.id }, None)
 }
 
-fn end_here(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StoreResult<()> {
+fn end_locally(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StoreResult<()> {
     let at = tx.wall();
     grant.given_back = true;
-    holding::drop_all(tx, peer, grant, Ended::Revoked { at }, Announce::Tell)?;
-    grant_history::of_grant(tx, peer, "gave_back", grant, at);
+    holding::drop_all(tx, peer, grant, Ended::Revoked { at }, Announce::Notify)?;
+    grant_history::emit_for_grant(tx, peer, "gave_back", grant, at);
     Ok(())
 }
 
 /// Refuses a newly received grant if it is an unwanted gift. None of its values is ever opened.
 pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> StepResult<()> {
-    let Some(mut grant) = Grant::find_as(tx, peer.id, id, Direction::Held)? else {
+    let Some(mut grant) = Grant::find_with_direction(tx, peer.id, id, Direction::Held)? else {
         return Ok(());
     };
     if !acceptance::is_unwanted(tx, &grant)? {
         return Ok(());
     }
 
-    end_here(tx, peer, &mut grant)?;
-    if !peer.may_be_told() {
+    end_locally(tx, peer, &mut grant)?;
+    if !peer.may_notify() {
         return Ok(());
     }
 
@@ -76,7 +76,7 @@ pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId)
 
 /// Resends `GaveBack` and `Purged` for a grant that we gave back, when a restored lender still
 /// lists it as open.
-pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> StepResult<()> {
+pub(crate) fn resend(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> StepResult<()> {
     if grant.direction != Direction::Held || !grant.given_back {
         return Ok(());
     }
@@ -87,7 +87,7 @@ pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Ste
         relationship: peer.id,
         grant: grant.id,
         selectors,
-        announce: Announce::Tell,
+        announce: Announce::Notify,
     }
     .start(tx);
     Ok(())
@@ -95,11 +95,11 @@ pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Ste
 
 impl EntryHandler for GaveBack {
     type Row = Grant;
-    const LINES: Lines = &[("log-gave-back", &["selectors"])];
+    const LINES: LogMessages = &[("log-gave-back", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        Grant::find_as(tx, peer.id, self.grant, Direction::Given)
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
+        Grant::find_with_direction(tx, peer.id, self.grant, Direction::Given)
     }
 
     fn apply(
@@ -108,21 +108,21 @@ impl EntryHandler for GaveBack {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        suspended::end(tx, &grant, |_| true)?;
-        if grant.can_be_taken_back() {
-            let indexes = grant.live_selectors();
+        suspended::revoke_for_good(tx, &grant, |_| true)?;
+        if grant.is_revocable() {
+            let indexes = grant.live_indexes();
             grant.given_back = true;
             stop_lending(tx, peer, &mut grant, &indexes)?;
-            grant_history::of_grant(tx, peer, "gave_back", &grant, tx.wall());
+            grant_history::emit_for_grant(tx, peer, "gave_back", &grant, tx.wall());
         }
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        names.of_grant("log-gave-back", self.grant, (0..).take(SELECTORS_MAX))
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        names.grant_line("log-gave-back", self.grant, (0..).take(SELECTORS_MAX))
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }

@@ -25,13 +25,15 @@ use crate::{
     peer::{case::Case, relationship::Relationship},
     sharing::recipients,
     step::{
-        command::{Direction, GrantState, GrantView, Mode, Purge, Recipient, Unconfirmed},
+        command::{
+            Direction, GrantState, GrantView, Mode, PurgeState, Recipient, UnconfirmedPurge,
+        },
         store::StoreResult,
         table::Key,
         tx::Tx,
     },
     wire::{
-        body::{CellPlace, Granted},
+        body::{CellContext, Granted},
         extras::Extras,
         header::Hash,
     },
@@ -49,7 +51,7 @@ pub struct Grant {
     /// The ask that it answers, if any.
     pub ask: Option<AskId>,
     /// What it lends. Entries refer to a selector by its index here.
-    pub selectors: Vec<Lent>,
+    pub selectors: Vec<LentSelector>,
     /// What the values may be used for.
     pub purpose: Purpose,
     /// How the values are lent.
@@ -68,7 +70,7 @@ pub struct Grant {
     /// How and when it ended. `None` while it is open.
     pub ended: Option<Ended>,
     /// Whether the holder has confirmed dropping what has ended.
-    pub purge: Purge,
+    pub purge: PurgeState,
     /// When the purge was confirmed.
     pub purged_at: Option<Timestamp>,
     /// Columns that are still being delivered, each with the last record that was delivered.
@@ -87,7 +89,7 @@ pub struct Grant {
     pub reads: ReadCount,
     /// The id that people see. It differs from `id` only if the peer chose an id that was already
     /// in use here.
-    pub shown: GrantId,
+    pub shown_id: GrantId,
     /// The position in our log of its newest `Revoked` entry, or of its `Expired` entry.
     pub revoked_in: Option<(LogId, u64)>,
     /// Ended selectors that the holder did not list after a restore. A `Purged` for them might
@@ -98,7 +100,7 @@ pub struct Grant {
     /// Whether its holder ended it.
     pub given_back: bool,
     /// Whether a system of the holder retains its values.
-    pub kept: Kept,
+    pub retention: SystemRetention,
     /// When we last posted a head that renews its lease at a market. The holder may have fetched it
     /// without replying.
     pub posted_at: Option<Timestamp>,
@@ -116,29 +118,29 @@ pub struct Grant {
 
 /// Whether a system of the holder retains a grant's values, and whether the lender was notified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Kept {
+pub enum SystemRetention {
     /// No system does, or the note that one does still waits among the counts of uses.
     No,
     /// A system does, and the lender has not been notified.
-    Untold,
+    Unreported,
     /// A system does, and the lender has been notified.
-    Told,
+    Reported,
 }
 
 /// One selector of a grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Lent {
+pub struct LentSelector {
     /// The field or column.
     pub selector: Selector,
     /// When it was revoked.
-    pub taken_back: Option<Timestamp>,
+    pub revoked_at: Option<Timestamp>,
     /// Whether the holder confirmed that it dropped the selector's keys and cells.
     pub purged: bool,
     /// The newest epoch of its key.
     pub epoch: u32,
 }
 
-impl Lent {
+impl LentSelector {
     /// Moves to the next epoch, stopping at [`EPOCH_MAX`]. Only a holder that lies about epochs can
     /// cause that limit to be reached.
     pub(crate) fn begin_epoch(&mut self) {
@@ -176,7 +178,7 @@ impl Coded for Grant {}
 
 /// The parameters of a new grant.
 #[derive(Clone, Debug)]
-pub struct Terms {
+pub struct GrantTerms {
     /// What is lent.
     pub selectors: Vec<Selector>,
     /// What it may be used for.
@@ -206,22 +208,22 @@ impl Coded for FollowerRow {}
 impl Grant {
     /// Creates the row for the body of a `Granted` entry.
     pub(crate) fn new(relationship: RelationshipId, direction: Direction, body: Granted) -> Self {
-        let lent = |selector| Lent {
+        let lent = |selector| LentSelector {
             selector,
-            taken_back: None,
+            revoked_at: None,
             purged: false,
             epoch: 0,
         };
         Self {
             id: body.grant,
-            shown: body.grant,
+            shown_id: body.grant,
             gifts_before: 0,
             given_back: false,
             posted_at: None,
             is_record_by_record: false,
             order: 0,
             recipients: Vec::new(),
-            kept: Kept::No,
+            retention: SystemRetention::No,
             relationship,
             direction,
             ask: body.ask,
@@ -234,7 +236,7 @@ impl Grant {
             reads_per_hour: body.reads_per_hour,
             agreement: body.agreement,
             ended: None,
-            purge: Purge::None,
+            purge: PurgeState::None,
             purged_at: None,
             backfill: Vec::new(),
             unacknowledged: Vec::new(),
@@ -256,7 +258,7 @@ impl Grant {
     }
 
     /// Loads a grant if we have the given role in it.
-    pub(crate) fn find_as(
+    pub(crate) fn find_with_direction(
         tx: &Tx<'_>,
         peer: RelationshipId,
         id: GrantId,
@@ -277,7 +279,7 @@ impl Grant {
     }
 
     /// The grant as the body of its log entry.
-    pub(crate) fn said(&self) -> Granted {
+    pub(crate) fn to_body(&self) -> Granted {
         Granted {
             grant: self.id,
             ask: self.ask,
@@ -299,8 +301,8 @@ impl Grant {
     /// The extras of its log entry.
     pub(crate) fn extras(&self) -> Extras {
         let selectors = self.selectors.iter().map(|lent| &lent.selector);
-        let recipients = recipients::extra(&self.recipients, selectors);
-        Extras::of(recipients.as_ref())
+        let recipients = recipients::to_extra(&self.recipients, selectors);
+        Extras::from_option(recipients.as_ref())
     }
 
     /// The recipient of this name, if the grant names one.
@@ -312,7 +314,7 @@ impl Grant {
 
     /// Notes that the selector at `index` was passed to a recipient. Returns whether the grant
     /// allows that.
-    pub(crate) fn note_passed(&mut self, name: &str, index: u16, at: Timestamp) -> bool {
+    pub(crate) fn mark_passed_on(&mut self, name: &str, index: u16, at: Timestamp) -> bool {
         let selector = self.selector(index).clone();
         let named = self
             .recipients
@@ -341,10 +343,10 @@ impl Grant {
     /// Whether revoking would change anything: it is active, or it expired by our clock and the
     /// holder has not confirmed the purge.
     #[must_use]
-    pub(crate) fn can_be_taken_back(&self) -> bool {
+    pub(crate) fn is_revocable(&self) -> bool {
         match self.ended {
             None => true,
-            Some(Ended::Expired { .. }) => self.purge != Purge::Confirmed,
+            Some(Ended::Expired { .. }) => self.purge != PurgeState::Confirmed,
             Some(Ended::Revoked { .. }) => false,
         }
     }
@@ -360,13 +362,13 @@ impl Grant {
 
     /// The selector at this index.
     #[must_use]
-    pub fn lent(&self, selector: u16) -> Option<&Lent> {
+    pub fn lent_at(&self, selector: u16) -> Option<&LentSelector> {
         self.selectors.get(usize::from(selector))
     }
 
-    /// Like [`Self::lent`], but `None` if the selector was revoked.
-    pub(crate) fn still_lent(&self, index: u16) -> Option<&Lent> {
-        self.lent(index).filter(|lent| lent.taken_back.is_none())
+    /// Like [`Self::lent_at`], but `None` if the selector was revoked.
+    pub(crate) fn live_at(&self, index: u16) -> Option<&LentSelector> {
+        self.lent_at(index).filter(|lent| lent.revoked_at.is_none())
     }
 
     /// The selector at an index that is known to exist.
@@ -383,21 +385,21 @@ impl Grant {
     }
 
     /// The associated data that a cell of the selector at `index` is bound to.
-    pub(crate) fn cell_place<'a>(
+    pub(crate) fn cell_binding<'a>(
         &'a self,
         peer: &'a Relationship,
         index: u16,
         record: Option<Pseudonym>,
         (epoch, version): (u32, u64),
-    ) -> CellPlace<'a> {
+    ) -> CellContext<'a> {
         let log = if self.direction == Direction::Given {
-            peer.my_log
+            peer.my_first_log
         } else {
-            peer.their_log
+            peer.their_first_log
         };
         let selector = self.selector(index);
         let agreement = &self.agreement;
-        CellPlace {
+        CellContext {
             relationship: &peer.tag,
             log,
             grant: self.id,
@@ -411,12 +413,12 @@ impl Grant {
 
     /// The indexes of all selectors that have not been revoked.
     #[must_use]
-    pub fn live_selectors(&self) -> Vec<u16> {
+    pub fn live_indexes(&self) -> Vec<u16> {
         let live = self
             .selectors
             .iter()
             .enumerate()
-            .filter(|(_, lent)| lent.taken_back.is_none());
+            .filter(|(_, lent)| lent.revoked_at.is_none());
         live.map(|(index, _)| u16::try_from(index).expect("selectors are capped"))
             .collect()
     }
@@ -440,7 +442,7 @@ impl Grant {
         let mut live = Vec::new();
         let mut revoked = Vec::new();
         for lent in &self.selectors {
-            match lent.taken_back {
+            match lent.revoked_at {
                 None => live.push(lent.selector.clone()),
                 Some(_) => revoked.push(lent.selector.clone()),
             }
@@ -455,11 +457,11 @@ impl Grant {
 
         GrantView {
             recipients: self.recipients.clone(),
-            grant: self.shown.to_string(),
+            grant: self.shown_id.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
             selectors: live,
-            taken_back: revoked,
+            revoked_selectors: revoked,
             purpose: self.purpose.clone(),
             mode: self.mode,
             from: self.not_before,
@@ -472,9 +474,13 @@ impl Grant {
             },
             given_back: self.given_back,
             ended_early: self.ended_early(now),
-            purge: if shows_purge { self.purge } else { Purge::None },
+            purge: if shows_purge {
+                self.purge
+            } else {
+                PurgeState::None
+            },
             purged_at: if shows_purge { self.purged_at } else { None },
-            unconfirmed: (shows_purge && self.is_lost()).then_some(Unconfirmed::Lost),
+            unconfirmed: (shows_purge && self.is_purge_lost()).then_some(UnconfirmedPurge::Lost),
             delivery: None,
             agreement: hex(&self.agreement),
             last_delivery: self.last_delivery,
@@ -507,7 +513,7 @@ impl Grant {
     /// The grant as `access` shows it for one field. If the field is no longer lent it appears as
     /// ended, since the holder may remember the value. None if the holder never had the field.
     #[must_use]
-    pub(crate) fn as_holding(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
+    pub(crate) fn narrowed_to_field(&self, path: &FieldPath, now: Timestamp) -> Option<Self> {
         if self.is_active(now) && covers(self, path) {
             return Some(self.clone());
         }
@@ -517,7 +523,7 @@ impl Grant {
         narrowed
             .selectors
             .retain(|lent| was_delivered && lent.selector.covers(path));
-        narrowed.recipients = recipients::of_selectors(
+        narrowed.recipients = recipients::narrow_to_selectors(
             &self.recipients,
             narrowed.selectors.iter().map(|lent| &lent.selector),
         );
@@ -526,7 +532,7 @@ impl Grant {
         let revocation_times: Option<Vec<_>> = narrowed
             .selectors
             .iter()
-            .map(|lent| lent.taken_back)
+            .map(|lent| lent.revoked_at)
             .collect();
         if let Some(times) = revocation_times
             && let Some(at) = times.into_iter().max()
@@ -598,7 +604,7 @@ pub(crate) fn check_terms(
 
     if let Some(named) = selectors
         .iter()
-        .find(|selector| selector.names_one_companys_record())
+        .find(|selector| selector.names_only_for_record())
     {
         return Err(Refusal::OnlyForByName {
             name: named.field().to_string(),
@@ -606,7 +612,7 @@ pub(crate) fn check_terms(
     }
 
     for selector in selectors {
-        ComputedAnswer::named_by(selector)?;
+        ComputedAnswer::from_selector(selector)?;
     }
 
     if until.is_some_and(|until| until <= now) {
@@ -623,9 +629,9 @@ pub(crate) fn check_terms(
 }
 
 /// Deletes the rows that schedule a grant's expiry.
-pub(crate) fn forget_end(tx: &mut Tx<'_>, grant: &Grant) {
+pub(crate) fn cancel_expiry(tx: &mut Tx<'_>, grant: &Grant) {
     if let Some(end) = grant.not_after {
-        tx.delete(&Key::end(end, grant.relationship, grant.id));
+        tx.delete(&Key::deadline(end, grant.relationship, grant.id));
         tx.delete(&Key::overdue(grant.relationship, end, grant.id));
     }
 }
@@ -647,15 +653,15 @@ pub fn covers(grant: &Grant, path: &FieldPath) -> bool {
     grant
         .selectors
         .iter()
-        .any(|lent| lent.taken_back.is_none() && lent.selector.covers(path))
+        .any(|lent| lent.revoked_at.is_none() && lent.selector.covers(path))
 }
 
 impl Grant {
     /// The selectors that ended, and for which a `Purged` is still expected.
-    pub(crate) fn awaited(&self) -> Vec<u16> {
+    pub(crate) fn awaiting_purge(&self) -> Vec<u16> {
         let mut indexes = Vec::new();
         for (index, lent) in (0..).zip(&self.selectors) {
-            let has_ended = self.ended.is_some() || lent.taken_back.is_some();
+            let has_ended = self.ended.is_some() || lent.revoked_at.is_some();
             if has_ended && !lent.purged && !self.lost.contains(&index) {
                 indexes.push(index);
             }
@@ -665,13 +671,15 @@ impl Grant {
 
     /// Whether the purge is not confirmed, and waiting will not change that.
     #[must_use]
-    pub fn is_lost(&self) -> bool {
-        self.purge == Purge::Awaited && !self.lost.is_empty() && self.awaited().is_empty()
+    pub fn is_purge_lost(&self) -> bool {
+        self.purge == PurgeState::Awaited
+            && !self.lost.is_empty()
+            && self.awaiting_purge().is_empty()
     }
 
     /// Records that the holder dropped the keys and cells of these selectors. The purge is
     /// confirmed once all ended selectors are dropped.
-    pub(crate) fn purged(&mut self, tx: &mut Tx<'_>, indexes: &[u16]) {
+    pub(crate) fn mark_purged(&mut self, tx: &mut Tx<'_>, indexes: &[u16]) {
         for index in indexes {
             if let Some(lent) = self.selectors.get_mut(usize::from(*index)) {
                 lent.purged = true;
@@ -681,10 +689,10 @@ impl Grant {
         let is_all_purged = self
             .selectors
             .iter()
-            .filter(|lent| self.ended.is_some() || lent.taken_back.is_some())
+            .filter(|lent| self.ended.is_some() || lent.revoked_at.is_some())
             .all(|lent| lent.purged);
-        if is_all_purged && self.purge == Purge::Awaited {
-            self.purge = Purge::Confirmed;
+        if is_all_purged && self.purge == PurgeState::Awaited {
+            self.purge = PurgeState::Confirmed;
             self.purged_at = Some(tx.wall());
         }
         self.save(tx);

@@ -10,37 +10,37 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        case::{Case, Shelf},
+        case::{Case, CaseTable},
         log,
         relationship::{PeerRef, Relationship},
     },
     sharing::{
         delivery, expiry,
-        field_keys::{keys_payload, next_epoch},
+        field_keys::{encode_keys, rotate_keys},
         flight, give_back,
         grant::{Ended, Grant},
         holding,
-        revocation::take_back,
+        revocation::revoke,
     },
     step::{
-        command::{Direction, Mode, PeerState, Purge},
+        command::{Direction, Mode, PeerState, PurgeState},
         job::Announce,
         table::{Key, Table},
         tx::{StepResult, Tx},
     },
     wire::{
         body::Revoked,
-        statement::{ASK, GRANT, Open},
+        statement::{ASK_CASE, GRANT_CASE, OpenCase},
     },
 };
 
 impl Case for Grant {
     type Id = GrantId;
-    const TYPE: u16 = GRANT;
-    const OUTLIVES: bool = true;
-    const DUE_MOVES: bool = false;
+    const TYPE: u16 = GRANT_CASE;
+    const OUTLIVES_RELATIONSHIP: bool = true;
+    const DEADLINE_CAN_CHANGE: bool = false;
 
-    fn prefix(shelf: Shelf) -> Key {
+    fn key_prefix(shelf: CaseTable) -> Key {
         Key::table([Table::Grants, Table::EndedGrants, Table::GrantIds][shelf as usize])
     }
 
@@ -48,8 +48,8 @@ impl Case for Grant {
         (self.relationship, self.id)
     }
 
-    fn show_as(&mut self, id: GrantId) {
-        self.shown = id;
+    fn set_shown_id(&mut self, id: GrantId) {
+        self.shown_id = id;
     }
 
     fn is_ours(&self) -> bool {
@@ -65,28 +65,28 @@ impl Case for Grant {
     }
 
     fn is_settled(&self) -> bool {
-        self.is_over() && (self.purge != Purge::Awaited || self.is_lost())
+        self.is_over() && (self.purge != PurgeState::Awaited || self.is_purge_lost())
     }
 
-    fn due(&self) -> Option<Timestamp> {
+    fn deadline(&self) -> Option<Timestamp> {
         self.not_after
     }
 
-    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(end) = self.not_after else {
             return Ok(());
         };
 
         if self.is_ours() {
-            expiry::end(tx, peer, &mut self, end)?;
+            expiry::expire(tx, peer, &mut self, end)?;
             // An older holder keeps its keys until it gets a head dated after the end.
-            tx.touch(peer.id);
-        } else if log::theirs(tx, peer)?
+            tx.note_has_news(peer.id);
+        } else if log::load_peer(tx, peer)?
             .head
             .is_some_and(|head| head.at >= end)
         {
             let ended = Ended::Expired { at: end };
-            holding::drop_all(tx, peer, &mut self, ended, Announce::Tell)?;
+            holding::drop_all(tx, peer, &mut self, ended, Announce::Notify)?;
         } else {
             // Our clock alone cannot end it for good. The lender's next head confirms the end.
             tx.put(&Key::overdue(peer.id, end, self.id), &PeerRef(peer.id));
@@ -94,52 +94,56 @@ impl Case for Grant {
         Ok(())
     }
 
-    fn state(&self) -> Vec<(u16, u32)> {
+    fn stated_state(&self) -> Vec<(u16, u32)> {
         let epoch = |index: u16| self.selectors[usize::from(index)].epoch.min(EPOCH_MAX);
-        self.live_selectors()
+        self.live_indexes()
             .into_iter()
             .map(|index| (index, epoch(index)))
             .collect()
     }
 
     /// A restored asker keeps the answered ask open until the grant reaches it again.
-    fn implies(&self) -> Option<Open> {
+    fn implied_case(&self) -> Option<OpenCase> {
         if !self.is_ours() {
             return None;
         }
         let ask = self.ask?;
-        Some(Open {
-            case: ASK,
+        Some(OpenCase {
+            case: ASK_CASE,
             id: ask.into(),
             mine: false,
             state: Vec::new(),
         })
     }
 
-    fn resume(
+    fn reconcile(
         mut self,
-        theirs: Option<&Open>,
+        theirs: Option<&OpenCase>,
         peer: &Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         let listed = theirs.map_or(&[][..], |open| &open.state);
         match (self.direction, self.is_over()) {
-            (Direction::Held, false) => {
-                Ok(holding::resumed(tx, peer, &mut self, listed, tx.wall())?)
-            }
-            (Direction::Held, true) if theirs.is_some() => give_back::repeat(tx, peer, &self),
+            (Direction::Held, false) => Ok(holding::resume_after_restore(
+                tx,
+                peer,
+                &mut self,
+                listed,
+                tx.wall(),
+            )?),
+            (Direction::Held, true) if theirs.is_some() => give_back::resend(tx, peer, &self),
             (Direction::Held, true) => Ok(()),
             (Direction::Given, false) => {
                 resume_lending(tx, peer, &mut self, listed)?;
-                ask_for_purge(tx, peer, &mut self, listed)
+                request_purge_again(tx, peer, &mut self, listed)
             }
-            (Direction::Given, true) => ask_for_purge(tx, peer, &mut self, listed),
+            (Direction::Given, true) => request_purge_again(tx, peer, &mut self, listed),
         }
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
-        (self.said(), self.extras()) == (theirs.said(), theirs.extras())
-            && self.live_selectors() == theirs.live_selectors()
+        (self.to_body(), self.extras()) == (theirs.to_body(), theirs.extras())
+            && self.live_indexes() == theirs.live_indexes()
     }
 }
 
@@ -161,14 +165,14 @@ fn resume_lending(
 
     if matches!(relationship.state, PeerState::Restored | PeerState::Closed) {
         // A selector that the holder does not list was revoked after the backup, or never arrived.
-        let gone = unstated(grant.live_selectors(), listed);
+        let gone = unlisted(grant.live_indexes(), listed);
         if !gone.is_empty() {
-            take_back(tx, relationship, grant, &gone)?;
+            revoke(tx, relationship, grant, &gone)?;
             grant.lost.extend(gone);
         }
     } else {
         if listed.is_empty() {
-            lend_again(tx, relationship, grant)?;
+            resend_grant(tx, relationship, grant)?;
         }
         resend_values(tx, relationship, grant)?;
     }
@@ -179,14 +183,14 @@ fn resume_lending(
 
 /// Repeats the revocation of ended selectors that the holder does not list. A holder that dropped
 /// them confirms it again, and one that only lost them stays silent.
-fn ask_for_purge(
+fn request_purge_again(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
     listed: &[(u16, u32)],
 ) -> StepResult<()> {
-    let selectors = unstated(grant.awaited(), listed);
-    if grant.purge == Purge::Awaited && !selectors.is_empty() {
+    let selectors = unlisted(grant.awaiting_purge(), listed);
+    if grant.purge == PurgeState::Awaited && !selectors.is_empty() {
         grant.lost.extend(&selectors);
         grant.save(tx);
         let body = Revoked {
@@ -199,13 +203,13 @@ fn ask_for_purge(
 }
 
 /// The indexes that the peer does not list.
-fn unstated(mut indexes: Vec<u16>, listed: &[(u16, u32)]) -> Vec<u16> {
+fn unlisted(mut indexes: Vec<u16>, listed: &[(u16, u32)]) -> Vec<u16> {
     indexes.retain(|index| listed.iter().all(|(other, _)| other != index));
     indexes
 }
 
 /// Resends a grant that the holder lost. Its keys are placeholders, and the real ones follow.
-fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<()> {
+fn resend_grant(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<()> {
     if !grant.is_active(tx.wall()) {
         return Ok(());
     }
@@ -216,16 +220,16 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
             .iter()
             .map(|_| *SecretKey::random(tx.rng).expose())
             .collect();
-        keys_payload(keys)
+        encode_keys(keys)
     });
-    let body = grant.said();
+    let body = grant.to_body();
     let keys = payload.as_ref().map(|payload| payload.as_slice());
-    let sequence = log::append_with(tx, relationship, &body, &grant.extras(), keys)?;
+    let sequence = log::append_with_extras(tx, relationship, &body, &grant.extras(), keys)?;
     if payload.is_some() {
-        flight::note_flight(tx, relationship, grant, sequence)?;
+        flight::mark_in_flight(tx, relationship, grant, sequence)?;
     }
 
-    let live = grant.live_selectors();
+    let live = grant.live_indexes();
     let indexes = (0..).take(grant.selectors.len());
     let selectors: Vec<u16> = indexes.filter(|index| !live.contains(index)).collect();
     if !selectors.is_empty() {
@@ -250,10 +254,10 @@ pub(crate) fn resend_values(
     if grant.mode == Mode::Reference || !grant.is_active(tx.wall()) {
         return Ok(());
     }
-    let indexes = next_epoch(tx, relationship, grant)?;
+    let indexes = rotate_keys(tx, relationship, grant)?;
     grant.backfill.clear();
     for index in indexes {
-        delivery::due_from_the_start(tx, grant, index);
+        delivery::mark_all_due(tx, grant, index);
     }
     grant.save(tx);
     Ok(())

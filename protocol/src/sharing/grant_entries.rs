@@ -8,7 +8,7 @@ use crate::{
     model::id::GrantId,
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
     },
@@ -24,10 +24,10 @@ use crate::{
 
 impl EntryHandler for Granted {
     type Row = ();
-    const LINES: Lines = &[("log-granted", &["selectors", "purpose", "mode"])];
+    const LINES: LogMessages = &[("log-granted", &["selectors", "purpose", "mode"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let is_allowed =
             !tx.has(&Key::device(peer.id))? && Grant::find(tx, peer.id, self.grant)?.is_none();
         Ok(is_allowed.then_some(()))
@@ -39,34 +39,34 @@ impl EntryHandler for Granted {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        holding::granted(tx, peer, entry)?;
+        holding::apply_granted(tx, peer, entry)?;
         if entry.body().mode == Mode::Give {
             give_back::refuse_unwanted(tx, peer, entry.body().grant)?;
         }
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let line = names
-            .of_grant("log-granted", self.grant, [])?
+            .grant_line("log-granted", self.grant, [])?
             .selectors(&self.selectors);
         Ok(line
             .fact("purpose", &self.purpose)
             .fact("mode", self.mode.as_str()))
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }
 
 impl EntryHandler for KeysChanged {
     type Row = Grant;
-    const LINES: Lines = &[("log-keys", &["selectors"])];
+    const LINES: LogMessages = &[("log-keys", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        Grant::find_as(tx, peer.id, self.grant, Direction::Held)
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
+        Grant::find_with_direction(tx, peer.id, self.grant, Direction::Held)
     }
 
     fn apply(
@@ -75,29 +75,29 @@ impl EntryHandler for KeysChanged {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        holding::keys(tx, peer, &mut grant, entry)
+        holding::apply_keys_changed(tx, peer, &mut grant, entry)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        names.of_grant(
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        names.grant_line(
             "log-keys",
             self.grant,
             self.keys.iter().map(|(index, _)| *index),
         )
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }
 
 impl EntryHandler for Cells {
     type Row = Grant;
-    const LINES: Lines = &[("log-cells", &["selectors", "count", "gone"])];
+    const LINES: LogMessages = &[("log-cells", &["selectors", "count", "gone"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        Grant::find_as(tx, peer.id, self.grant, Direction::Held)
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
+        Grant::find_with_direction(tx, peer.id, self.grant, Direction::Held)
     }
 
     fn apply(
@@ -106,29 +106,29 @@ impl EntryHandler for Cells {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        holding::cells(tx, peer, &mut grant, entry)
+        holding::apply_cells(tx, peer, &mut grant, entry)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let indexes: BTreeSet<u16> = self.cells.iter().map(|cell| cell.selector).collect();
         let gone = self.cells.iter().filter(|cell| cell.gone).count();
         Ok(names
-            .of_grant("log-cells", self.grant, indexes)?
+            .grant_line("log-cells", self.grant, indexes)?
             .fact("count", self.cells.len() - gone)
             .fact("gone", gone))
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }
 
 impl EntryHandler for Revoked {
     type Row = Option<Grant>;
-    const LINES: Lines = &[("log-revoked", &["selectors"])];
+    const LINES: LogMessages = &[("log-revoked", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Option<Grant>>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Option<Grant>>> {
         Ok(match Grant::find(tx, peer.id, self.grant)? {
             Some(grant) => (grant.direction == Direction::Held).then_some(Some(grant)),
             // Its `Granted` came after we closed, so nothing of it was ever held.
@@ -143,33 +143,33 @@ impl EntryHandler for Revoked {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         if let Some(mut grant) = grant {
-            return holding::revoked(tx, peer, &mut grant, entry);
+            return holding::apply_revoked(tx, peer, &mut grant, entry);
         }
         let Self { grant, selectors } = entry.body().clone();
         log::append(tx, peer, &Purged::Selectors { grant, selectors }, None).map(drop)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        names.of_grant("log-revoked", self.grant, self.selectors.iter().copied())
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        names.grant_line("log-revoked", self.grant, self.selectors.iter().copied())
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }
 
 impl EntryHandler for Purged {
     type Row = Grant;
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-purged-unknown", &[]),
         ("log-purged", &["selectors"]),
         ("log-purged-cells", &["selectors", "count"]),
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         let (Self::Selectors { grant, .. } | Self::Cells { grant, .. }) = self;
-        Grant::find_as(tx, peer.id, *grant, Direction::Given)
+        Grant::find_with_direction(tx, peer.id, *grant, Direction::Given)
     }
 
     fn apply(
@@ -179,33 +179,33 @@ impl EntryHandler for Purged {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         if let Self::Selectors { selectors, .. } = entry.body() {
-            expiry::ended_there(tx, peer, &mut grant, (selectors, entry.at()))?;
-            end_what_was_dropped(tx, peer, &mut grant, selectors)?;
-            grant.purged(tx, selectors);
+            expiry::end_if_expired_at_holder(tx, peer, &mut grant, (selectors, entry.at()))?;
+            end_dropped_selectors(tx, peer, &mut grant, selectors)?;
+            grant.mark_purged(tx, selectors);
         }
-        grant_history::of_purge(tx, peer, &grant, entry.at());
+        grant_history::emit_purge(tx, peer, &grant, entry.at());
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         match self {
             // A home that was restored from an older backup receives purges of unknown grants.
-            Self::Selectors { grant, .. } if names.case::<Grant>(*grant)?.is_none() => {
+            Self::Selectors { grant, .. } if names.find_case::<Grant>(*grant)?.is_none() => {
                 Ok(LogLine::new("log-purged-unknown"))
             }
             Self::Selectors { grant, selectors } => {
-                names.of_grant("log-purged", *grant, selectors.iter().copied())
+                names.grant_line("log-purged", *grant, selectors.iter().copied())
             }
             Self::Cells { grant, cells } => {
                 let indexes = cells.iter().map(|cell| cell.selector);
                 Ok(names
-                    .of_grant("log-purged-cells", *grant, indexes)?
+                    .grant_line("log-purged-cells", *grant, indexes)?
                     .fact("count", cells.len()))
             }
         }
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         let (Self::Selectors { grant: id, .. } | Self::Cells { grant: id, .. }) = self;
         *id == grant
     }
@@ -213,13 +213,13 @@ impl EntryHandler for Purged {
 
 /// Ends the selectors that a holder has dropped while we still lend them. Another copy of our home
 /// revoked them.
-fn end_what_was_dropped(
+fn end_dropped_selectors(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
     dropped: &[u16],
 ) -> StepResult<()> {
-    let mut indexes = grant.live_selectors();
+    let mut indexes = grant.live_indexes();
     indexes.retain(|index| dropped.contains(index));
     if grant.ended.is_some() || indexes.is_empty() {
         return Ok(());
@@ -227,6 +227,6 @@ fn end_what_was_dropped(
 
     stop_lending(tx, peer, grant, &indexes)?;
     let indexes = indexes.into_iter().map(usize::from).collect();
-    grant_history::of_selectors(tx, peer, "revoked", grant, &indexes, tx.wall());
+    grant_history::emit_for_selectors(tx, peer, "revoked", grant, &indexes, tx.wall());
     Ok(())
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::{
     model::{id::GrantId, time::Timestamp},
     peer::{
-        entry_handler::{LogLine, Names},
+        entry_handler::{LogContext, LogLine},
         relationship::Relationship,
     },
     sharing::grant::Grant,
@@ -17,7 +17,7 @@ use crate::{
 };
 
 /// Emits a watch event about all selectors of a grant.
-pub(crate) fn of_grant(
+pub(crate) fn emit_for_grant(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     event: &'static str,
@@ -25,11 +25,11 @@ pub(crate) fn of_grant(
     at: Timestamp,
 ) {
     let indexes = (0..grant.selectors.len()).collect();
-    of_selectors(tx, peer, event, grant, &indexes, at);
+    emit_for_selectors(tx, peer, event, grant, &indexes, at);
 }
 
 /// Emits a watch event about some selectors of a grant.
-pub(crate) fn of_selectors(
+pub(crate) fn emit_for_selectors(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     event: &'static str,
@@ -42,8 +42,8 @@ pub(crate) fn of_selectors(
         .filter_map(|index| Some(grant.selectors.get(*index)?.selector.text()))
         .collect();
     let peer = Some(peer.petname.clone());
-    let grant = Some(grant.shown.to_string());
-    tx.happened(WatchEvent {
+    let grant = Some(grant.shown_id.to_string());
+    tx.notify_watchers(WatchEvent {
         peer,
         grant,
         selectors,
@@ -51,18 +51,18 @@ pub(crate) fn of_selectors(
     });
 }
 
-impl Names<'_, '_> {
+impl LogContext<'_, '_> {
     /// A line about some selectors of one grant.
-    pub(crate) fn of_grant(
+    pub(crate) fn grant_line(
         &self,
         id: &'static str,
         grant: GrantId,
         indexes: impl IntoIterator<Item = u16>,
     ) -> StoreResult<LogLine> {
-        let row = self.case::<Grant>(grant)?;
+        let row = self.find_case::<Grant>(grant)?;
         let selectors = indexes
             .into_iter()
-            .filter_map(|index| Some(&row.as_ref()?.lent(index)?.selector));
+            .filter_map(|index| Some(&row.as_ref()?.lent_at(index)?.selector));
         let mut line = LogLine::new(id);
         line.grant = Some(grant);
         Ok(line.selectors(selectors))
@@ -70,7 +70,7 @@ impl Names<'_, '_> {
 
     /// A line about selectors of several grants, each named once. It names the grant if there is
     /// just one.
-    pub fn of_grants(
+    pub fn multi_grant_line(
         &self,
         id: &'static str,
         selectors: &[(GrantId, u16)],
@@ -80,9 +80,9 @@ impl Names<'_, '_> {
         let mut seen = BTreeSet::new();
         for (grant, index) in selectors.iter().filter(|index| seen.insert(**index)) {
             if !rows.contains_key(grant) {
-                rows.insert(grant, self.case::<Grant>(*grant)?);
+                rows.insert(grant, self.find_case::<Grant>(*grant)?);
             }
-            let lent = rows[grant].as_ref().and_then(|row| row.lent(*index));
+            let lent = rows[grant].as_ref().and_then(|row| row.lent_at(*index));
             line.selectors
                 .extend(lent.map(|lent| lent.selector.to_string()));
         }
@@ -96,11 +96,11 @@ impl Names<'_, '_> {
 }
 
 /// Announces that the holder of a grant of ours has confirmed a purge.
-pub(crate) fn of_purge(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant, at: Timestamp) {
+pub(crate) fn emit_purge(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant, at: Timestamp) {
     if grant.mode != Mode::Give {
-        of_grant(tx, peer, "purged", grant, at);
+        emit_for_grant(tx, peer, "purged", grant, at);
     }
     if !grant.recipients.is_empty() {
-        of_grant(tx, peer, "recipients_remain", grant, at);
+        emit_for_grant(tx, peer, "recipients_remain", grant, at);
     }
 }

@@ -26,13 +26,13 @@ use crate::{
         cell::{HeldCell, open_cell},
         downloads,
         feed::{self, ActivityKind},
-        field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
+        field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, load_field_key},
         gift,
-        grant::{Ended, Grant, forget_end},
+        grant::{Ended, Grant, cancel_expiry},
         grant_history, recipients, sweeps, systems,
     },
     step::{
-        command::{Direction, Mode, NodeKind, Purge},
+        command::{Direction, Mode, NodeKind, PurgeState},
         job::{Announce, Job},
         secret::StoredKey,
         store::StoreResult,
@@ -50,21 +50,21 @@ const FREE_KEYS: usize = 2;
 
 /// Stores a received grant and its keys. It is ignored if it exceeds the peer's budget, or is a
 /// gift from a peer that is not a company.
-pub fn granted(
+pub fn apply_granted(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     entry: &Authorized<Granted>,
 ) -> StepResult<()> {
     let body = entry.body();
-    if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
+    if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Company {
         return Ok(());
     }
 
     let SpentSweeps(spent) = entry.extras().get().unwrap_or_default();
-    sweeps::spend(tx, relationship.id, &spent)?;
+    sweeps::mark_spent(tx, relationship.id, &spent)?;
 
-    let listed_recipients = recipients::heard(entry.extras().get(), &body.selectors);
-    let weight = budget::weight(&body.selectors, &[]) + recipients::weight(&listed_recipients);
+    let listed_recipients = recipients::from_extra(entry.extras().get(), &body.selectors);
+    let weight = budget::cost_bytes(&body.selectors, &[]) + recipients::weight(&listed_recipients);
     let Some(position) = Budget::TheirGrants.charge(tx, relationship, weight)? else {
         return Ok(());
     };
@@ -86,22 +86,22 @@ pub fn granted(
         let tag = tx.selector_tag(&lent.selector);
         tx.put(
             &Key::readable(relationship.id, tag, grant.id),
-            &Readable(index),
+            &ReadableRow(index),
         );
     }
 
-    grant.begin(tx)?;
-    tell_feed(tx, &grant, ActivityKind::Lent, &grant.live_selectors())?;
+    grant.insert(tx)?;
+    record_in_feed(tx, &grant, ActivityKind::Lent, &grant.live_indexes())?;
     if let Some(ask) = grant.ask {
-        ask::answered_by(tx, relationship, ask, &grant)?;
+        ask::mark_answered(tx, relationship, ask, &grant)?;
     }
 
-    grant_history::of_grant(tx, relationship, "granted", &grant, entry.at());
+    grant_history::emit_for_grant(tx, relationship, "granted", &grant, entry.at());
 
     if grant.mode != Mode::Give
         && let Some(swept_at) = sweeps::overtaken_at(tx, relationship.id, entry.at(), &spent)?
     {
-        let indexes = grant.live_selectors();
+        let indexes = grant.live_indexes();
         end_selectors(tx, relationship, &mut grant, &indexes, swept_at)?;
     }
     Ok(())
@@ -122,7 +122,7 @@ fn store_first_keys(tx: &mut Tx<'_>, grant: &Grant, payload: &[u8]) -> StepResul
 }
 
 /// Notes in a company's feed what the lender did with these selectors.
-fn tell_feed(
+fn record_in_feed(
     tx: &mut Tx<'_>,
     grant: &Grant,
     kind: ActivityKind,
@@ -131,20 +131,20 @@ fn tell_feed(
     if indexes.is_empty() || grant.mode == Mode::Give {
         return Ok(());
     }
-    let lent = indices(indexes)
+    let lent = to_index_set(indexes)
         .into_iter()
         .map(|index| grant.selectors[index].selector.clone());
-    feed::did(tx, grant.relationship, kind, lent.collect())
+    feed::record_activity(tx, grant.relationship, kind, lent.collect())
 }
 
 /// The index that a selector has in a held grant. Reads find their grants through these rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub(crate) struct Readable(pub(crate) u16);
+pub(crate) struct ReadableRow(pub(crate) u16);
 
-impl Coded for Readable {}
+impl Coded for ReadableRow {}
 
 /// Stores the new keys of a `KeysChanged` entry.
-pub fn keys(
+pub fn apply_keys_changed(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
@@ -165,7 +165,7 @@ pub fn keys(
         };
 
         let is_newest = (lent.epoch..=EPOCH_MAX).contains(epoch);
-        if lent.taken_back.is_none() && grant.ended.is_none() && is_newest {
+        if lent.revoked_at.is_none() && grant.ended.is_none() && is_newest {
             lent.epoch = *epoch;
             let row = Key::field_key(grant.scoped(), *index, *epoch);
             // A stored key is never replaced, or the cells under it would look like damage.
@@ -196,7 +196,7 @@ fn charge_for_key(
 
 /// Stores the cells that are newer than ours. Each must decrypt for exactly its granted selector
 /// and record.
-pub fn cells(
+pub fn apply_cells(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
@@ -213,12 +213,12 @@ pub fn cells(
         incoming.receive(tx, relationship, grant, cell, sealed)?;
     }
 
-    gift::keep(tx, relationship, grant, incoming.given)?;
+    gift::store_delivery(tx, relationship, grant, incoming.given)?;
     grant.last_delivery = Some(entry.at());
     grant.save(tx);
 
-    feed::moved(tx, relationship.id)?;
-    tell_feed(tx, grant, ActivityKind::Changed, &incoming.replaced)?;
+    feed::mark_changed(tx, relationship.id)?;
+    record_in_feed(tx, grant, ActivityKind::Changed, &incoming.replaced)?;
     if !incoming.removed.is_empty() {
         purge_removed(tx, relationship, grant, incoming.removed)?;
     }
@@ -228,7 +228,7 @@ pub fn cells(
         .iter()
         .map(|cell| usize::from(cell.selector))
         .collect();
-    grant_history::of_selectors(
+    grant_history::emit_for_selectors(
         tx,
         relationship,
         "field_changed",
@@ -277,7 +277,7 @@ impl IncomingCells {
         cell: &CellRef,
         sealed: Option<ByteBuf>,
     ) -> StepResult<()> {
-        let Some(lent) = grant.still_lent(cell.selector) else {
+        let Some(lent) = grant.live_at(cell.selector) else {
             return Ok(());
         };
         if cell.record.is_some() != matches!(lent.selector, Selector::Column { .. }) {
@@ -289,7 +289,7 @@ impl IncomingCells {
         let age = (cell.epoch, cell.version);
         let key = Key::cell(grant.scoped(), cell.selector, cell.record);
         let held = match tx.get_raw(&key)? {
-            Some(stored) => Some(HeldCell::read(&stored)?.age()),
+            Some(stored) => Some(HeldCell::decode(&stored)?.recency()),
             None => None,
         };
         if cell.gone {
@@ -311,11 +311,11 @@ impl IncomingCells {
             return Ok(());
         };
 
-        let binding = grant.cell_place(relationship, cell.selector, cell.record, age);
+        let binding = grant.cell_binding(relationship, cell.selector, cell.record, age);
         let content = open_cell(field_key, &binding, &sealed).ok_or(Misbehaviour::Forged)?;
         if grant.mode == Mode::Give {
             // No cell is stored, so nothing that drops cells can take a gift away.
-            let path = gift::path_of(relationship, &lent.selector, cell.record);
+            let path = gift::local_path(relationship, &lent.selector, cell.record);
             self.given.push((path, content.value));
         } else {
             // A later epoch may bring the same value again.
@@ -360,9 +360,12 @@ impl IncomingCells {
     ) -> StoreResult<Option<&SecretKey>> {
         let key = match self.keys.entry((cell.selector, cell.epoch)) {
             Entry::Occupied(cached) => cached.into_mut(),
-            Entry::Vacant(slot) => {
-                slot.insert(field_key(tx, grant.scoped(), cell.selector, cell.epoch)?)
-            }
+            Entry::Vacant(slot) => slot.insert(load_field_key(
+                tx,
+                grant.scoped(),
+                cell.selector,
+                cell.epoch,
+            )?),
         };
         Ok(key.as_ref())
     }
@@ -376,13 +379,13 @@ fn purge_removed(
     cells: Vec<CellRef>,
 ) -> StepResult<()> {
     let indexes: Vec<_> = cells.iter().map(|cell| cell.selector).collect();
-    tell_feed(tx, grant, ActivityKind::Removed, &indexes)?;
-    downloads::ended(tx, grant, &indexes)?;
+    record_in_feed(tx, grant, ActivityKind::Removed, &indexes)?;
+    downloads::mark_due_for_selectors(tx, grant, &indexes)?;
 
     // The keys of removed single fields remain in the store's old bytes, sealed with the key of the
     // grant's bucket.
     if cells.iter().any(|cell| cell.record.is_none()) {
-        Job::reseal(tx, grant.id.as_bytes()[0])?;
+        Job::schedule_reseal(tx, grant.id.as_bytes()[0])?;
     }
 
     let purged = Purged::Cells {
@@ -395,7 +398,7 @@ fn purge_removed(
 
 /// Applies a revocation. The selectors' keys are destroyed in this step, and a job then deletes
 /// their cells and sends `Purged`.
-pub fn revoked(
+pub fn apply_revoked(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
@@ -403,18 +406,20 @@ pub fn revoked(
 ) -> StepResult<()> {
     let at = entry.at();
     let named = entry.body().selectors.iter().copied();
-    let known: Vec<u16> = named.filter(|index| grant.lent(*index).is_some()).collect();
+    let known: Vec<u16> = named
+        .filter(|index| grant.lent_at(*index).is_some())
+        .collect();
     if known.is_empty() {
         return Err(Misbehaviour::Malformed.into());
     }
 
     // Repeating a revocation must cost us nothing.
-    let is_live = |index: &u16| grant.selectors[usize::from(*index)].taken_back.is_none();
+    let is_live = |index: &u16| grant.selectors[usize::from(*index)].revoked_at.is_none();
     let (live, already_revoked): (Vec<u16>, Vec<u16>) = known.into_iter().partition(is_live);
     // After a restore the lender may have lost our `Purged`. It asks for it again by repeating the
     // revocation.
-    if !already_revoked.is_empty() && incarnation::is_resumed(tx, relationship)? {
-        Job::purge_again(tx, relationship.id, grant.id, already_revoked)?;
+    if !already_revoked.is_empty() && incarnation::is_peer_log_resumed(tx, relationship)? {
+        Job::schedule_repeated_purge(tx, relationship.id, grant.id, already_revoked)?;
     }
     Ok(end_selectors(tx, relationship, grant, &live, at)?)
 }
@@ -431,19 +436,26 @@ pub(crate) fn end_selectors(
         return Ok(());
     }
 
-    drop_selectors(tx, relationship, grant, indexes, at, Announce::Tell)?;
-    tell_feed(tx, grant, ActivityKind::TookBack, indexes)?;
-    if grant.live_selectors().is_empty() {
+    drop_selectors(tx, relationship, grant, indexes, at, Announce::Notify)?;
+    record_in_feed(tx, grant, ActivityKind::TookBack, indexes)?;
+    if grant.live_indexes().is_empty() {
         grant.ended = Some(Ended::Revoked { at });
-        forget_end(tx, grant);
+        cancel_expiry(tx, grant);
     }
 
     grant.save(tx);
-    grant_history::of_selectors(tx, relationship, "revoked", grant, &indices(indexes), at);
+    grant_history::emit_for_selectors(
+        tx,
+        relationship,
+        "revoked",
+        grant,
+        &to_index_set(indexes),
+        at,
+    );
     Ok(())
 }
 
-fn indices(indexes: &[u16]) -> BTreeSet<usize> {
+fn to_index_set(indexes: &[u16]) -> BTreeSet<usize> {
     indexes.iter().copied().map(usize::from).collect()
 }
 
@@ -458,14 +470,14 @@ fn drop_selectors(
 ) -> StoreResult<()> {
     destroy_keys(tx, grant.scoped(), indexes)?;
     for index in indexes {
-        grant.selectors[usize::from(*index)].taken_back = Some(at);
+        grant.selectors[usize::from(*index)].revoked_at = Some(at);
         // A single field's cell is deleted immediately. The job deletes columns over several steps.
         tx.delete(&Key::cell(grant.scoped(), *index, None));
     }
 
-    grant.purge = Purge::Awaited;
-    downloads::ended(tx, grant, indexes)?;
-    feed::moved(tx, relationship.id)?;
+    grant.purge = PurgeState::Awaited;
+    downloads::mark_due_for_selectors(tx, grant, indexes)?;
+    feed::mark_changed(tx, relationship.id)?;
     Job::Purge {
         relationship: relationship.id,
         grant: grant.id,
@@ -485,7 +497,7 @@ pub(crate) fn drop_all(
     announce: Announce,
 ) -> StoreResult<()> {
     let (Ended::Revoked { at } | Ended::Expired { at }) = ended;
-    let indexes = grant.live_selectors();
+    let indexes = grant.live_indexes();
     if !indexes.is_empty() {
         drop_selectors(tx, relationship, grant, &indexes, at, announce)?;
     }
@@ -493,19 +505,19 @@ pub(crate) fn drop_all(
     if matches!(ended, Ended::Expired { .. }) {
         // The grant expired, so its selectors do not count as revoked.
         for index in &indexes {
-            grant.selectors[usize::from(*index)].taken_back = None;
+            grant.selectors[usize::from(*index)].revoked_at = None;
         }
     }
 
     grant.ended = Some(ended);
-    forget_end(tx, grant);
+    cancel_expiry(tx, grant);
     grant.save(tx);
     Ok(())
 }
 
 /// Applies the lender's statement after a restore. Selectors that it does not list end. The rest
 /// are resent under a later epoch, so their older cells are dropped.
-pub(crate) fn resumed(
+pub(crate) fn resume_after_restore(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
@@ -514,17 +526,24 @@ pub(crate) fn resumed(
 ) -> StoreResult<()> {
     let is_listed = |index: &u16| listed.iter().any(|(other, _)| other == index);
     let (continuing, unlisted): (Vec<u16>, Vec<u16>) =
-        grant.live_selectors().into_iter().partition(is_listed);
+        grant.live_indexes().into_iter().partition(is_listed);
     if continuing.is_empty() {
         let ended = Ended::Revoked { at };
-        drop_all(tx, relationship, grant, ended, Announce::Tell)?;
+        drop_all(tx, relationship, grant, ended, Announce::Notify)?;
     } else if !unlisted.is_empty() {
-        drop_selectors(tx, relationship, grant, &unlisted, at, Announce::Tell)?;
+        drop_selectors(tx, relationship, grant, &unlisted, at, Announce::Notify)?;
         grant.save(tx);
     }
 
     if !unlisted.is_empty() {
-        grant_history::of_selectors(tx, relationship, "revoked", grant, &indices(&unlisted), at);
+        grant_history::emit_for_selectors(
+            tx,
+            relationship,
+            "revoked",
+            grant,
+            &to_index_set(&unlisted),
+            at,
+        );
     }
     if continuing.is_empty() || grant.mode == Mode::Reference {
         return Ok(());

@@ -4,19 +4,19 @@ use allod_crypto::{SecretKey, Zeroizing};
 
 use crate::{
     model::{
-        answer::names_an_answer,
+        answer::includes_computed_answer,
         id::{GrantId, RelationshipId},
         limits::READS_PER_HOUR,
         path::Selector,
         refusal::Refusal,
     },
     peer::{
-        about,
         budget::{self, Budget},
         case::Case,
         log,
         platform::Platform,
         relationship::Relationship,
+        subject,
     },
     record,
     sharing::{
@@ -24,9 +24,9 @@ use crate::{
         agreement,
         ask::Ask,
         delivery,
-        field_keys::{FieldKeyRow, keys_payload},
+        field_keys::{FieldKeyRow, encode_keys},
         flight, gift,
-        grant::{Grant, Terms, check_terms},
+        grant::{Grant, GrantTerms, check_terms},
         recipients, sweeps,
         terms::{choice::agreement_for, receipt},
     },
@@ -45,7 +45,11 @@ use crate::{
 /// # Errors
 /// `StepError::Refused` if the terms are invalid, or a named field is missing or is about another
 /// peer.
-pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepResult<Grant> {
+pub fn create_grant(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    terms: GrantTerms,
+) -> StepResult<Grant> {
     let platform = check_new_grant(tx, relationship, &terms)?;
     let lease = match (terms.mode, terms.lease) {
         (Mode::Follow, lease) => Some(lease.unwrap_or(platform.default_lease())),
@@ -66,17 +70,17 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     if let Some(id) = terms.ask
         && let Some(ask) = Ask::find(tx, relationship.id, id)?
     {
-        named = recipients::of_selectors(&ask.recipients, &terms.selectors);
+        named = recipients::narrow_to_selectors(&ask.recipients, &terms.selectors);
     }
     let agreement = if !agreement::is_built_in(&agreement) {
         agreement
     } else if named.is_empty() {
-        agreement::built_in()
+        agreement::built_in_hash()
     } else {
-        agreement::with_recipients()
+        agreement::with_recipients_hash()
     };
 
-    let weight = budget::weight(&terms.selectors, &[]) + recipients::weight(&named);
+    let weight = budget::cost_bytes(&terms.selectors, &[]) + recipients::weight(&named);
     if Budget::OurGrants
         .charge(tx, relationship, weight)?
         .is_none()
@@ -105,26 +109,26 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     };
     let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
     grant.recipients = named;
-    grant.gifts_before = gift::count(tx)?;
-    let indexes = grant.live_selectors();
+    grant.gifts_before = gift::load_counter(tx)?;
+    let indexes = grant.live_indexes();
 
     let payload = (grant.mode != Mode::Reference).then(|| generate_keys(tx, &grant, &indexes));
     let keys = payload.as_ref().map(|payload| payload.as_slice());
     let extras = grant
         .extras()
-        .with_some(sweeps::spent(tx, relationship.id)?);
-    let sequence = log::append_with(tx, relationship, &body, &extras, keys)?;
-    grant.granted_in = Some((log::own(tx, relationship)?.log, sequence));
+        .with_optional(sweeps::spent_extra(tx, relationship.id)?);
+    let sequence = log::append_with_extras(tx, relationship, &body, &extras, keys)?;
+    grant.granted_in = Some((log::load_own(tx, relationship)?.log, sequence));
 
     if payload.is_some() {
-        flight::note_flight(tx, relationship, &mut grant, sequence)?;
+        flight::mark_in_flight(tx, relationship, &mut grant, sequence)?;
         for index in indexes {
-            delivery::due_from_the_start(tx, &mut grant, index);
+            delivery::mark_all_due(tx, &mut grant, index);
         }
     }
 
-    grant.begin(tx)?;
-    receipt::sign(tx, relationship, &grant)?;
+    grant.insert(tx)?;
+    receipt::send_signature(tx, relationship, &grant)?;
     Ok(grant)
 }
 
@@ -132,7 +136,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
 fn check_new_grant(
     tx: &Tx<'_>,
     relationship: &Relationship,
-    terms: &Terms,
+    terms: &GrantTerms,
 ) -> StepResult<Platform> {
     if relationship.doubts.paused_until.is_some() {
         let peer = relationship.petname.clone();
@@ -143,19 +147,19 @@ fn check_new_grant(
         return Err(Refusal::LendingToDevice { peer }.into());
     }
 
-    let platform = Platform::of(tx)?;
+    let platform = Platform::load(tx)?;
     if platform == Platform::Phone && terms.mode == Mode::Reference {
         return Err(Refusal::ReferenceOnPhone {}.into());
     }
 
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
     crate::sharing::agent::check_terms(tx, relationship, terms)?;
-    if terms.mode == Mode::Give && !about::is_companys(tx)? {
+    if terms.mode == Mode::Give && !subject::is_company(tx)? {
         return Err(Refusal::OnlyCompaniesGive {}.into());
     }
-    if names_an_answer(&terms.selectors)
+    if includes_computed_answer(&terms.selectors)
         && terms.mode != Mode::Once
-        && !Agent::is(tx, relationship)?
+        && !Agent::is_agent(tx, relationship)?
     {
         return Err(Refusal::AnswersOnce {}.into());
     }
@@ -171,21 +175,21 @@ fn generate_keys(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> Zeroizing<V
     let mut keys = Vec::with_capacity(indexes.len());
     for index in indexes {
         let key = SecretKey::random(tx.rng);
-        let row = FieldKeyRow(StoredKey::keep(&key));
+        let row = FieldKeyRow(StoredKey::from_key(&key));
         tx.put(&Key::field_key(grant.scoped(), *index, 0), &row);
         keys.push(*key.expose());
     }
-    keys_payload(keys)
+    encode_keys(keys)
 }
 
 /// Moves computed answers into terms of their own, which lend them once, so that the rest can
 /// follow changes. An assistant reads all of it live, under one grant.
-pub(crate) fn split(
+pub(crate) fn split_off_answers(
     tx: &Tx<'_>,
     peer: &Relationship,
-    terms: Terms,
-) -> StepResult<(Terms, Option<Terms>)> {
-    if !names_an_answer(&terms.selectors) || Agent::is(tx, peer)? {
+    terms: GrantTerms,
+) -> StepResult<(GrantTerms, Option<GrantTerms>)> {
+    if !includes_computed_answer(&terms.selectors) || Agent::is_agent(tx, peer)? {
         return Ok((terms, None));
     }
 
@@ -195,7 +199,7 @@ pub(crate) fn split(
         .iter()
         .cloned()
         .partition(|selector| selector.kind().is_computed());
-    let answers = Terms {
+    let answers = GrantTerms {
         selectors: computed,
         mode: Mode::Once,
         lease: None,
@@ -203,7 +207,7 @@ pub(crate) fn split(
     };
 
     if !rest.is_empty() {
-        let rest = Terms {
+        let rest = GrantTerms {
             selectors: rest,
             ..terms
         };
@@ -226,9 +230,9 @@ pub(crate) fn check_lendable(
         return Ok(());
     };
     if !path.record.kind.is_computed() {
-        record::field(tx, path)?;
-    } else if record::present(tx, path)?.is_none() {
+        record::read_field(tx, path)?;
+    } else if record::current_value(tx, path)?.is_none() {
         return Err(Refusal::AnswerNotComputed { path: path.text() }.into());
     }
-    about::refuse_another(tx, peer, path)
+    subject::reject_other_subject(tx, peer, path)
 }

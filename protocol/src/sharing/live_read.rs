@@ -12,11 +12,11 @@ use crate::{
         path::Selector,
     },
     peer::{
-        about,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
+        subject,
     },
     record,
     sharing::{
@@ -37,11 +37,11 @@ const RECORDS_PER_PAGE: usize = 500;
 
 impl EntryHandler for Read {
     type Row = Grant;
-    const LINES: Lines = &[("log-read", &["selectors"])];
+    const LINES: LogMessages = &[("log-read", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        Grant::find_as(tx, peer.id, self.grant, Direction::Given)
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
+        Grant::find_with_direction(tx, peer.id, self.grant, Direction::Given)
     }
 
     fn apply(
@@ -53,18 +53,18 @@ impl EntryHandler for Read {
         serve(tx, peer, grant, entry)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        names.of_grant("log-read", self.grant, [self.selector])
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        names.grant_line("log-read", self.grant, [self.selector])
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }
 
 impl EntryHandler for Served {
     type Row = Grant;
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-served", &["selectors"]),
         ("log-served-nothing", &["selectors"]),
         ("log-served-refused", &["selectors"]),
@@ -72,8 +72,8 @@ impl EntryHandler for Served {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        Grant::find_as(tx, peer.id, self.grant, Direction::Held)
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
+        Grant::find_with_direction(tx, peer.id, self.grant, Direction::Held)
     }
 
     fn apply(
@@ -84,7 +84,7 @@ impl EntryHandler for Served {
     ) -> StepResult<()> {
         let value = match (entry.body().outcome, entry.payload()) {
             (ServedOutcome::Value { version }, Some(_)) => {
-                Some(Box::new(reading::served(peer, &grant, entry, version)))
+                Some(Box::new(reading::open_served(peer, &grant, entry, version)))
             }
             _ => None,
         };
@@ -96,8 +96,8 @@ impl EntryHandler for Served {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        let line = |id| names.of_grant(id, self.grant, [self.selector]);
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        let line = |id| names.grant_line(id, self.grant, [self.selector]);
         match self.outcome {
             ServedOutcome::Value { .. } => line("log-served"),
             ServedOutcome::Nothing => line("log-served-nothing"),
@@ -108,7 +108,7 @@ impl EntryHandler for Served {
         }
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }
@@ -130,8 +130,8 @@ fn serve(
         };
     }
 
-    let lent = grant.still_lent(read.selector).cloned();
-    let is_lending = grant.is_active(tx.wall()) && relationship.gets_values();
+    let lent = grant.live_at(read.selector).cloned();
+    let is_lending = grant.is_active(tx.wall()) && relationship.may_receive_values();
     let is_allowed = grant.mode == Mode::Reference && is_lending && lent.is_some();
     let mut payload = None;
     let outcome = if !is_allowed || grant.reads.served >= grant.reads_per_hour {
@@ -151,7 +151,7 @@ fn serve(
     } else {
         grant.reads.served += 1;
         let lent = lent.ok_or(Misbehaviour::Malformed)?;
-        match present_of(tx, relationship, &grant, &lent.selector, read.record)? {
+        match current_value(tx, relationship, &grant, &lent.selector, read.record)? {
             None => ServedOutcome::Nothing,
             Some(present) => {
                 let version = grant.next_version();
@@ -183,14 +183,14 @@ fn serve(
     )?;
 
     if let ServedOutcome::Value { version } = outcome {
-        flight::make_room_for_an_answer(tx, relationship, &mut grant)?;
-        flight::note_flight(tx, relationship, &mut grant, sequence)?;
+        flight::drop_oldest_answers(tx, relationship, &mut grant)?;
+        flight::mark_in_flight(tx, relationship, &mut grant, sequence)?;
         grant.delivered_through = grant.delivered_through.max(version);
         grant.last_use = Some(tx.wall());
 
         // The sum includes the peer's own reports, which may hold any number.
         grant.uses = grant.uses.saturating_add(1);
-        usage::answered(
+        usage::record_live_read(
             tx,
             relationship,
             &grant,
@@ -211,10 +211,10 @@ fn seal_answer(
     grant: &Grant,
     read: &Read,
     version: u64,
-    present: record::Present,
+    present: record::VersionedValue,
 ) -> Zeroizing<Vec<u8>> {
     let key = SecretKey::random(tx.rng);
-    let binding = grant.cell_place(
+    let binding = grant.cell_binding(
         relationship,
         read.selector,
         read.record,
@@ -229,30 +229,30 @@ fn seal_answer(
 }
 
 /// The current value behind a selector. For a column, `record` is the record's pseudonym.
-fn present_of(
+fn current_value(
     tx: &Tx<'_>,
     relationship: &Relationship,
     grant: &Grant,
     selector: &Selector,
     record: Option<Pseudonym>,
-) -> StepResult<Option<record::Present>> {
+) -> StepResult<Option<record::VersionedValue>> {
     match (selector, record) {
         (Selector::Field(path), None)
-            if about::whose(tx, &path.record)?.goes_to(relationship.id, selector) =>
+            if subject::load_subject(tx, &path.record)?.may_go_to(relationship.id, selector) =>
         {
-            let Some(answer) = ComputedAnswer::at(path) else {
-                return Ok(record::present(tx, path)?);
+            let Some(answer) = ComputedAnswer::from_path(path) else {
+                return Ok(record::current_value(tx, path)?);
             };
             // An assistant reads the answer that it was lent, even if another month has begun
             // since.
-            Ok(record::answers::newest(tx, answer, |fixed, _| {
+            Ok(record::answers::find_newest(tx, answer, |fixed, _| {
                 fixed.at <= grant.not_before
             })?)
         }
         (Selector::Column { kind, field }, Some(pseudonym)) => {
             let mut after = None;
             loop {
-                let rows = record::covered(
+                let rows = record::scan_covered(
                     tx,
                     Some(relationship.id),
                     kind,
@@ -264,7 +264,7 @@ fn present_of(
                     if relationship.pseudonym(&path) == pseudonym
                         && !gift::is_withheld(tx, grant, selector, &path)?
                     {
-                        return Ok(record::present_in(tx, row, field)?);
+                        return Ok(record::current_value_in(tx, row, field)?);
                     }
                 }
 

@@ -36,29 +36,34 @@ impl Relationship {
     pub(crate) fn is_lending_to_us(&self, tx: &Tx<'_>) -> StoreResult<bool> {
         let is_held =
             |grant: &Grant| grant.direction == Direction::Held && grant.mode != Mode::Give;
-        Ok(Grant::open_with(tx, self.id)?.iter().any(is_held))
+        Ok(Grant::load_open_with(tx, self.id)?.iter().any(is_held))
     }
 
     /// Notes that a market has opened our box for this peer.
-    pub(crate) fn box_opened(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) {
-        if self.is_own_box(address) && !self.opened_at.contains(&address.market) {
-            self.opened_at.push(address.market.clone());
+    pub(crate) fn mark_box_opened(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) {
+        if self.is_own_box(address) && !self.opened_markets.contains(&address.market) {
+            self.opened_markets.push(address.market.clone());
             self.save(tx);
         }
     }
 
     /// Handles a market's reply that our box for this peer does not exist. If it once did, the
     /// market has lost its data, and with it whatever either side had left there.
-    pub(crate) fn box_missing(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) -> StoreResult<()> {
-        if !self.is_own_box(address) || !self.opened_at.contains(&address.market) {
+    pub(crate) fn handle_missing_box(
+        &mut self,
+        tx: &mut Tx<'_>,
+        address: &BoxAddress,
+    ) -> StoreResult<()> {
+        if !self.is_own_box(address) || !self.opened_markets.contains(&address.market) {
             return Ok(());
         }
-        self.opened_at.retain(|market| *market != address.market);
+        self.opened_markets
+            .retain(|market| *market != address.market);
         self.save(tx);
 
-        Postings::change(tx, self.id, Postings::forget_post)?;
-        Recalls::change(tx, self.id, Recalls::forget_post)?;
-        tx.note(Note::Recall(self.id));
+        Postings::update(tx, self.id, Postings::mark_not_stored)?;
+        Recalls::update(tx, self.id, Recalls::forget_post)?;
+        tx.note(Note::RecallChanged(self.id));
 
         self.note_lost_box(tx, &address.market)
     }
@@ -70,7 +75,7 @@ impl Relationship {
                 found_at: tx.wall(),
             };
             tx.put(&Key::lost_box(self.id), &lost);
-            watch_event::of_case(tx, self, "box_lost", market);
+            watch_event::emit_for_case(tx, self, "box_lost", market);
         }
         Ok(())
     }
@@ -78,11 +83,7 @@ impl Relationship {
     /// Clears the warning about a lost box, once the peer is in contact again. What it wrote
     /// before the loss was found does not count: a restored market hands out posts that are older
     /// than the revocation that it lost.
-    pub(crate) fn forget_lost_box(
-        &self,
-        tx: &mut Tx<'_>,
-        written_at: Timestamp,
-    ) -> StoreResult<()> {
+    pub(crate) fn clear_lost_box(&self, tx: &mut Tx<'_>, written_at: Timestamp) -> StoreResult<()> {
         if self.boxes.is_needed
             && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
             && lost.found_at <= written_at
@@ -92,8 +93,9 @@ impl Relationship {
         Ok(())
     }
 
-    /// The market that has lost our box for this peer, for as long as [`LostBoxes`] lists the peer.
-    pub(crate) fn lost_box_at(&self, tx: &Tx<'_>) -> StoreResult<Option<MarketUrl>> {
+    /// The market that has lost our box for this peer, for as long as [`ListLostBoxes`] lists the
+    /// peer.
+    pub(crate) fn market_of_lost_box(&self, tx: &Tx<'_>) -> StoreResult<Option<MarketUrl>> {
         if self.boxes.is_needed
             && let Some(lost) = tx.get::<LostBox>(&Key::lost_box(self.id))?
             && self.is_lending_to_us(tx)?
@@ -105,7 +107,7 @@ impl Relationship {
 
     fn is_own_box(&self, address: &BoxAddress) -> bool {
         self.boxes.access_to(&address.market).is_some()
-            && BoxSecret::at(&self.box_seed(), &address.market).name() == address.name
+            && BoxSecret::derive(&self.box_seed(), &address.market).name() == address.name
     }
 }
 
@@ -140,7 +142,9 @@ impl Task for RemovedMarkets {
 /// One step does a part. Its output is the `after` of the next step, or `None` when all is done.
 #[derive(Debug)]
 pub struct GiveUpMarket {
+    /// The market that does not answer.
     pub market: MarketUrl,
+    /// The cursor that the previous step returned.
     pub after: Option<RelationshipId>,
 }
 
@@ -153,9 +157,12 @@ impl Task for GiveUpMarket {
             return Ok(None);
         }
 
-        let after = self.after.map(Key::boxed);
-        let page =
-            tx.scan::<PeerRef>(&Key::table(Table::Boxed), after.as_ref(), GIVEN_UP_AT_ONCE)?;
+        let after = self.after.map(Key::peer_with_boxes);
+        let page = tx.scan::<PeerRef>(
+            &Key::table(Table::PeersWithBoxes),
+            after.as_ref(),
+            GIVEN_UP_AT_ONCE,
+        )?;
         for (_, PeerRef(id)) in &page {
             if let Some(peer) = Relationship::find(tx, *id)?
                 && peer.boxes.access_to(&self.market).is_some()
@@ -173,7 +180,7 @@ impl Task for GiveUpMarket {
     }
 }
 
-/// One peer of [`LostBoxes`].
+/// One peer of [`ListLostBoxes`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostBoxView {
     /// The relationship with the peer.
@@ -186,14 +193,14 @@ pub struct LostBoxView {
 
 /// Lists the peers whose box was lost and whose grants are still open, in the order of their ids.
 #[derive(Debug)]
-pub struct LostBoxes {
+pub struct ListLostBoxes {
     /// The last id of the previous page.
     pub after: Option<RelationshipId>,
     /// The most that are listed.
     pub limit: usize,
 }
 
-impl Task for LostBoxes {
+impl Task for ListLostBoxes {
     type Output = Vec<LostBoxView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<LostBoxView>> {
@@ -201,7 +208,7 @@ impl Task for LostBoxes {
         let mut after = self.after.map(Key::lost_box);
         while views.len() < self.limit {
             let page = tx.scan::<LostBox>(
-                &Key::table(Table::LostBoxes),
+                &Key::table(Table::ListLostBoxes),
                 after.as_ref(),
                 self.limit - views.len(),
             )?;

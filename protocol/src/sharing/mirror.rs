@@ -21,12 +21,12 @@ use crate::{
     },
     peer::unreviewed::Unreviewed,
     sharing::{
-        feed::{Cursor, Head},
-        systems::{AddSystem, BeginAgain, Done, MIRROR, RemoveSystem, System},
+        feed::{Cursor, FeedHead},
+        systems::{AddSystem, ConfirmProgress, MIRROR, RemoveSystem, ResetProgress, System},
     },
     step::{
         job::Job,
-        shared::{self, Sort},
+        shared::{self, SharedKind},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -64,22 +64,22 @@ pub struct Progress {
 
 /// This shard's database and progress.
 #[derive(Debug, Serialize, Deserialize)]
-struct Stored {
+struct MirrorRow {
     url: DatabaseUrl,
     progress: Option<Progress>,
     /// Whether another shard has changed the [`Setting`] since.
     is_outdated: bool,
 }
 
-impl Coded for Stored {}
+impl Coded for MirrorRow {}
 
-impl Stored {
+impl MirrorRow {
     fn key() -> Key {
-        Key::table(Table::Mirror).and(&[0; 16])
+        Key::table(Table::Mirror).join(&[0; 16])
     }
 
     /// Loads the row, and refuses if there is no mirror.
-    fn of(tx: &Tx<'_>) -> StepResult<Self> {
+    fn load(tx: &Tx<'_>) -> StepResult<Self> {
         Ok(tx.get(&Self::key())?.ok_or(Refusal::NoMirror {})?)
     }
 }
@@ -90,7 +90,7 @@ pub struct Setting {
     /// `None` if the mirror was removed.
     pub url: Option<DatabaseUrl>,
     /// Whether the copies in a former database that can't be emptied were declared gone.
-    pub are_gone: bool,
+    pub old_copies_are_gone: bool,
     /// When it was made. This tells settings apart, since setting the same database again refills
     /// it.
     pub at: Timestamp,
@@ -100,42 +100,42 @@ impl Coded for Setting {}
 
 impl Setting {
     fn key() -> Key {
-        Stored::key().and(&[1])
+        MirrorRow::key().join(&[1])
     }
 
     /// Loads the setting. A home that set its mirror before it became a shard has no such row, so
     /// it is derived from the mirror's.
-    fn of(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
-        let from_mirror_row = |stored: Stored| Self {
+    fn load(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
+        let from_mirror_row = |stored: MirrorRow| Self {
             url: Some(stored.url),
-            are_gone: false,
+            old_copies_are_gone: false,
             at: Timestamp::default(),
         };
         Ok(tx
             .get(&Self::key())?
-            .or(tx.get(&Stored::key())?.map(from_mirror_row)))
+            .or(tx.get(&MirrorRow::key())?.map(from_mirror_row)))
     }
 
     /// Makes it the setting of this home, and of its company's other shards.
-    fn make(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if shared::shard(tx)?.is_some() {
+    fn share_and_apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        if shared::load_shard(tx)?.is_some() {
             tx.put(&Self::key(), &self);
-            SHARED.changed(tx, "");
+            SHARED.note_changed(tx, "");
         }
         self.apply(tx)
     }
 
     /// Leaves the former database, which the node has emptied, and shreds its URL.
     fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let had_mirror = tx.has(&Stored::key())?;
-        let mut unreviewed = Unreviewed::of(tx)?;
+        let had_mirror = tx.has(&MirrorRow::key())?;
+        let mut unreviewed = Unreviewed::load_or_default(tx)?;
         if unreviewed.mirror {
             unreviewed.mirror = false;
             unreviewed.save(tx);
         }
         if had_mirror {
-            tx.delete(&Stored::key());
-            Job::reseal(tx, Stored::key().bucket())?;
+            tx.delete(&MirrorRow::key());
+            Job::schedule_reseal(tx, MirrorRow::key().bucket())?;
         }
 
         let Some(url) = self.url else {
@@ -145,12 +145,12 @@ impl Setting {
             return Ok(());
         };
 
-        let row = Stored {
+        let row = MirrorRow {
             url,
             progress: None,
             is_outdated: false,
         };
-        tx.put(&Stored::key(), &row);
+        tx.put(&MirrorRow::key(), &row);
 
         if !had_mirror {
             AddSystem {
@@ -158,18 +158,18 @@ impl Setting {
                 answers_rights: false,
                 webhook: None,
             }
-            .add(tx);
+            .insert(tx);
         }
-        BeginAgain(MIRROR.to_owned()).run(tx)
+        ResetProgress(MIRROR.to_owned()).run(tx)
     }
 }
 
 /// The setting as the one item that shards share, with an empty id.
-pub(crate) const SHARED: Sort = Sort {
-    word: "mirror",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "mirror",
     rank: 40,
-    ids: |tx| Ok(Setting::of(tx)?.iter().map(|_| String::new()).collect()),
-    read: |tx, _| Ok(Setting::of(tx)?.map(|setting| setting.encode())),
+    ids: |tx| Ok(Setting::load(tx)?.iter().map(|_| String::new()).collect()),
+    read: |tx, _| Ok(Setting::load(tx)?.map(|setting| setting.encode())),
     adopt,
 };
 
@@ -178,12 +178,12 @@ pub(crate) const SHARED: Sort = Sort {
 fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let setting: Setting = shared::decode(bytes.unwrap_or_default())?;
     tx.put(&Setting::key(), &setting);
-    let Some(mut stored) = tx.get::<Stored>(&Stored::key())? else {
+    let Some(mut stored) = tx.get::<MirrorRow>(&MirrorRow::key())? else {
         return setting.apply(tx);
     };
 
     stored.is_outdated = true;
-    tx.put(&Stored::key(), &stored);
+    tx.put(&MirrorRow::key(), &stored);
     Ok(())
 }
 
@@ -197,7 +197,7 @@ impl Task for FollowSetting {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        match Setting::of(tx)? {
+        match Setting::load(tx)? {
             Some(setting) if setting.at == self.0 => setting.apply(tx),
             _ => Ok(()),
         }
@@ -232,14 +232,14 @@ impl Task for ReadMirror {
     type Output = MirrorView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<MirrorView> {
-        let shard_suffix = match shared::shard(tx)? {
+        let shard_suffix = match shared::load_shard(tx)? {
             Some(shard) if shard > 0 => format!("-{shard}"),
             _ => String::new(),
         };
-        let head = Head::of(tx)?;
-        let node = id::long("", &tx.writer_tag()) + &shard_suffix;
+        let head = FeedHead::load_for_company(tx)?;
+        let node = id::format_id("", &tx.writer_tag()) + &shard_suffix;
 
-        let Some(stored) = tx.get::<Stored>(&Stored::key())? else {
+        let Some(stored) = tx.get::<MirrorRow>(&MirrorRow::key())? else {
             return Ok(MirrorView {
                 node,
                 url: None,
@@ -252,14 +252,14 @@ impl Task for ReadMirror {
 
         let progress = stored
             .progress
-            .filter(|progress| head.knows(progress.cursor));
+            .filter(|progress| head.has_issued(progress.cursor));
         let next = if stored.is_outdated {
-            Setting::of(tx)?
+            Setting::load(tx)?
         } else {
             None
         };
-        let except = System::named(tx, MIRROR)?.except;
-        let is_unreviewed = Unreviewed::of(tx)?.mirror;
+        let except = System::load(tx, MIRROR)?.except;
+        let is_unreviewed = Unreviewed::load_or_default(tx)?.mirror;
         Ok(MirrorView {
             node,
             url: Some(stored.url),
@@ -277,8 +277,8 @@ impl Task for ReadMirror {
 pub struct SetMirror {
     /// The database.
     pub url: DatabaseUrl,
-    /// See [`Setting::are_gone`].
-    pub are_gone: bool,
+    /// See [`Setting::old_copies_are_gone`].
+    pub old_copies_are_gone: bool,
 }
 
 impl Task for SetMirror {
@@ -286,23 +286,23 @@ impl Task for SetMirror {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if !tx.has(&Stored::key())? {
-            System::confirm_room(tx)?;
+        if !tx.has(&MirrorRow::key())? {
+            System::require_capacity(tx)?;
         }
         Setting {
             url: Some(self.url),
-            are_gone: self.are_gone,
+            old_copies_are_gone: self.old_copies_are_gone,
             at: tx.wall(),
         }
-        .make(tx)
+        .share_and_apply(tx)
     }
 }
 
 /// Removes the mirror and shreds its URL, which declares that its copies are gone.
 #[derive(Debug)]
 pub struct RemoveMirror {
-    /// See [`Setting::are_gone`].
-    pub are_gone: bool,
+    /// See [`Setting::old_copies_are_gone`].
+    pub old_copies_are_gone: bool,
 }
 
 impl Task for RemoveMirror {
@@ -311,13 +311,13 @@ impl Task for RemoveMirror {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         // This refuses if there is no mirror.
-        Stored::of(tx)?;
+        MirrorRow::load(tx)?;
         Setting {
             url: None,
-            are_gone: self.are_gone,
+            old_copies_are_gone: self.old_copies_are_gone,
             at: tx.wall(),
         }
-        .make(tx)
+        .share_and_apply(tx)
     }
 }
 
@@ -330,37 +330,37 @@ impl Task for RefillMirror {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Cursor> {
-        let stored = Stored {
+        let stored = MirrorRow {
             progress: None,
-            ..Stored::of(tx)?
+            ..MirrorRow::load(tx)?
         };
-        tx.put(&Stored::key(), &stored);
-        BeginAgain(MIRROR.to_owned()).run(tx)?;
-        Ok(Head::of(tx)?.at(0))
+        tx.put(&MirrorRow::key(), &stored);
+        ResetProgress(MIRROR.to_owned()).run(tx)?;
+        Ok(FeedHead::load_for_company(tx)?.cursor_at(0))
     }
 }
 
-/// Confirms what the database has committed, as [`Done`] does for other systems, and stores the
-/// fence with it.
+/// Confirms what the database has committed, as [`ConfirmProgress`] does for other systems, and
+/// stores the fence with it.
 #[derive(Debug)]
-pub struct Mirrored {
+pub struct ConfirmMirrored {
     /// What the database has committed.
     pub progress: Progress,
     /// The people whose rows could not be brought up to date.
     pub except: Vec<RelationshipId>,
 }
 
-impl Task for Mirrored {
+impl Task for ConfirmMirrored {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let stored = Stored {
+        let stored = MirrorRow {
             progress: Some(self.progress),
-            ..Stored::of(tx)?
+            ..MirrorRow::load(tx)?
         };
-        tx.put(&Stored::key(), &stored);
-        Done {
+        tx.put(&MirrorRow::key(), &stored);
+        ConfirmProgress {
             system: MIRROR.to_owned(),
             cursor: self.progress.cursor,
             except: self.except,
@@ -372,16 +372,16 @@ impl Task for Mirrored {
 /// Returns those of these people whom the feed does not list, such as people who joined after a
 /// restored backup was made.
 #[derive(Debug)]
-pub struct Unlisted(pub Vec<RelationshipId>);
+pub struct FilterUnlisted(pub Vec<RelationshipId>);
 
-impl Task for Unlisted {
+impl Task for FilterUnlisted {
     type Output = Vec<RelationshipId>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut unlisted = Vec::new();
-        tx.prefetch([Table::Listed], self.0.iter().copied())?;
+        tx.prefetch([Table::FeedPositions], self.0.iter().copied())?;
         for person in self.0 {
-            if !tx.has(&Key::listed(person))? {
+            if !tx.has(&Key::feed_position_of(person))? {
                 unlisted.push(person);
             }
         }

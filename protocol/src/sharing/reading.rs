@@ -6,14 +6,14 @@
 
 mod cache;
 mod choice;
-pub(crate) mod loans;
 pub(crate) mod overlap;
+pub(crate) mod whole_grants;
 
 use std::collections::BTreeMap;
 
 use allod_crypto::SecretKey;
 pub use cache::ReadCache;
-use choice::{Candidate, Choice, Question, why_not};
+use choice::{Candidate, Choice, ReadRequest, find_denial};
 
 use crate::{
     model::{
@@ -36,9 +36,9 @@ use crate::{
     },
     sharing::{
         cell::{HeldCell, open_cell},
-        field_keys::field_key,
+        field_keys::load_field_key,
         grant::Grant,
-        holding::Readable,
+        holding::ReadableRow,
     },
     step::{
         command::{Direction, FieldView, Listing, Mode, Page, PeerState, RecordView},
@@ -106,26 +106,26 @@ pub fn read(
 ) -> StepResult<ReadOutcome> {
     let peer = &relationship.petname;
     match relationship.state {
-        PeerState::Frozen => return Err(relationship.why_frozen().into()),
+        PeerState::Frozen => return Err(relationship.frozen_refusal().into()),
         PeerState::Pending => return Err(Refusal::PeerPending { peer: peer.clone() }.into()),
         // The backup may hold values that were revoked and confirmed as purged since.
-        PeerState::Restored if incarnation::waits(tx, relationship)? => {
+        PeerState::Restored if incarnation::awaits_peer(tx, relationship)? => {
             return Err(Refusal::LentNotHeard { peer: peer.clone() }.into());
         }
         PeerState::Paired | PeerState::Restored | PeerState::Closed => {}
     }
 
-    let their_log = log::theirs(tx, relationship)?;
+    let their_log = log::load_peer(tx, relationship)?;
     let now = relationship_now(tx.wall(), their_log.head, peer_now);
-    let found = candidates(tx, relationship, path)?;
+    let found = find_candidates(tx, relationship, path)?;
     let candidates = found.iter().map(|(grant, index, record)| Candidate {
         grant,
         scoped: grant.scoped(),
-        place: *index,
+        index: *index,
         record: *record,
     });
 
-    let question = Question {
+    let question = ReadRequest {
         peer,
         path,
         purpose,
@@ -135,11 +135,11 @@ pub fn read(
     match question.choose(tx, candidates)? {
         Choice::Stored(position, stored) => {
             let (grant, index, record) = &found[position];
-            let cell = HeldCell::read(&stored)?;
-            let content = open_content(tx, relationship, grant, *index, *record, &cell)?;
-            let view = held_view(
+            let cell = HeldCell::decode(&stored)?;
+            let content = open_held_cell(tx, relationship, grant, *index, *record, &cell)?;
+            let view = lent_field_view(
                 peer,
-                grant.shown.to_string(),
+                grant.shown_id.to_string(),
                 path.to_string(),
                 content,
                 cell.version,
@@ -164,7 +164,7 @@ pub fn read(
 
 /// The grants that may cover a path: by the path itself, and by its column where the id is a
 /// pseudonym.
-fn candidates(
+fn find_candidates(
     tx: &Tx<'_>,
     relationship: &Relationship,
     path: &FieldPath,
@@ -181,7 +181,7 @@ fn candidates(
     let mut found = Vec::new();
     for (selector, record) in selectors {
         let tag = tx.selector_tag(&selector);
-        for (key, Readable(index)) in tx.scan_all(&Key::readable_by(relationship.id, tag))? {
+        for (key, ReadableRow(index)) in tx.scan_all(&Key::readable_by(relationship.id, tag))? {
             let id = GrantId::from_bytes(key.third_id());
             if let Some(grant) = Grant::find(tx, relationship.id, id)? {
                 found.push((grant, index, record));
@@ -200,7 +200,7 @@ pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
     if text.len() != Pseudonym::PREFIX.len() + ID_LETTERS {
         return None;
     }
-    let bytes = Pseudonym::beginning(text)?;
+    let bytes = Pseudonym::parse_prefix(text)?;
     Some(Pseudonym::from_bytes(bytes.try_into().ok()?))
 }
 
@@ -216,18 +216,18 @@ pub fn stored_value(
         return Ok(None);
     };
 
-    let cell = HeldCell::read(&stored)?;
-    if field_key(tx, grant.scoped(), index, cell.epoch)?.is_none() {
+    let cell = HeldCell::decode(&stored)?;
+    if load_field_key(tx, grant.scoped(), index, cell.epoch)?.is_none() {
         return Ok(None);
     }
 
     let relationship = Relationship::load(tx, grant.relationship)?;
-    let content = open_content(tx, &relationship, grant, index, record, &cell)?;
+    let content = open_held_cell(tx, &relationship, grant, index, record, &cell)?;
     Ok(Some(content.value))
 }
 
 /// Decrypts a stored cell. A cell that does not open means that the store is damaged.
-fn open_content(
+fn open_held_cell(
     tx: &Tx<'_>,
     relationship: &Relationship,
     grant: &Grant,
@@ -236,13 +236,13 @@ fn open_content(
     cell: &HeldCell<'_>,
 ) -> StoreResult<CellContent> {
     let damaged = || StoreFault::damaged("a cell that was held does not open");
-    let key = field_key(tx, grant.scoped(), index, cell.epoch)?.ok_or_else(damaged)?;
-    let binding = grant.cell_place(relationship, index, record, cell.age());
+    let key = load_field_key(tx, grant.scoped(), index, cell.epoch)?.ok_or_else(damaged)?;
+    let binding = grant.cell_binding(relationship, index, record, cell.recency());
     open_cell(&key, &binding, cell.sealed).ok_or_else(damaged)
 }
 
 /// The view of a value that `peer` lends under the grant with the shown id `grant`.
-fn held_view(
+fn lent_field_view(
     peer: &str,
     grant: String,
     path: String,
@@ -266,7 +266,7 @@ fn held_view(
 ///
 /// # Errors
 /// `StepError::Misbehaved` if it does not decrypt for the requested selector and record.
-pub fn served(
+pub fn open_served(
     relationship: &Relationship,
     grant: &Grant,
     entry: &Authorized<Served>,
@@ -275,8 +275,10 @@ pub fn served(
     let body = entry.body();
     let payload = entry.payload().ok_or(Misbehaviour::Malformed)?;
     let payload = ServedPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
-    grant.lent(body.selector).ok_or(Misbehaviour::Malformed)?;
-    let binding = grant.cell_place(
+    grant
+        .lent_at(body.selector)
+        .ok_or(Misbehaviour::Malformed)?;
+    let binding = grant.cell_binding(
         relationship,
         body.selector,
         body.record,
@@ -285,8 +287,8 @@ pub fn served(
     let key = SecretKey::from_bytes(payload.key);
     let content = open_cell(&key, &binding, &payload.cell).ok_or(Misbehaviour::Forged)?;
 
-    let shown_id = grant.shown.to_string();
-    Ok(held_view(
+    let shown_id = grant.shown_id.to_string();
+    Ok(lent_field_view(
         &relationship.petname,
         shown_id,
         String::new(),
@@ -296,10 +298,10 @@ pub fn served(
 }
 
 /// Whether the relationship is in a state in which what the peer lends may be listed.
-fn may_be_listed(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+fn is_listable(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(match relationship.state {
         PeerState::Paired => true,
-        PeerState::Restored => !incarnation::waits(tx, relationship)?,
+        PeerState::Restored => !incarnation::awaits_peer(tx, relationship)?,
         PeerState::Pending | PeerState::Frozen | PeerState::Closed => false,
     })
 }
@@ -314,12 +316,12 @@ pub fn list(
     peer_now: Option<Timestamp>,
     page: &Page,
 ) -> StepResult<Listing<RecordView>> {
-    let their_log = log::theirs(tx, relationship)?;
+    let their_log = log::load_peer(tx, relationship)?;
     let now = relationship_now(tx.wall(), their_log.head, peer_now);
 
     let mut grants = Vec::new();
-    if may_be_listed(tx, relationship)? {
-        grants = Grant::open_with(tx, relationship.id)?;
+    if is_listable(tx, relationship)? {
+        grants = Grant::load_open_with(tx, relationship.id)?;
         grants.retain(|grant| {
             purpose.is_none_or(|purpose| *purpose == grant.purpose)
                 && is_readable(grant, now, their_log.head)
@@ -327,7 +329,7 @@ pub fn list(
     }
 
     let mut records = BTreeMap::new();
-    let current = overlap::current(&grants.iter().collect::<Vec<_>>());
+    let current = overlap::current_selectors(&grants.iter().collect::<Vec<_>>());
     for (grant, indexes) in grants.iter().zip(current) {
         let at = grant.last_delivery.unwrap_or(grant.not_before);
         for index in indexes {
@@ -349,16 +351,16 @@ pub fn list(
     let rest = records
         .into_values()
         .filter(|view| page.after.as_ref().is_none_or(|after| view.id > *after));
-    Ok(page.cut(rest, |view| view.id.clone()))
+    Ok(page.collect(rest, |view| view.id.clone()))
 }
 
 /// Whether we hold this grant and may read under it now.
 fn is_readable(grant: &Grant, now: Timestamp, head: Option<KnownHead>) -> bool {
     grant.direction == Direction::Held
         && grant
-            .live_selectors()
+            .live_indexes()
             .first()
-            .is_some_and(|index| why_not(grant, *index, now, head).is_none())
+            .is_some_and(|index| find_denial(grant, *index, now, head).is_none())
 }
 
 /// The ids of the records that can be read under one selector of a grant.
@@ -380,7 +382,7 @@ fn record_ids(
             }
         }
         Selector::Column { kind, .. } => {
-            let pseudonyms = held_of_column(tx, grant.scoped(), index, kind, only, page)?;
+            let pseudonyms = records_in_column(tx, grant.scoped(), index, kind, only, page)?;
             Ok(pseudonyms
                 .iter()
                 .map(|record| format!("{kind}/{}", record.long()))
@@ -413,7 +415,7 @@ fn add_field(
 
 /// Lists the records that have a cell in this column: either `only`, or one page plus one record.
 /// It avoids scanning the whole column.
-fn held_of_column(
+fn records_in_column(
     tx: &Tx<'_>,
     grant: Scoped<GrantId>,
     index: u16,
@@ -471,7 +473,7 @@ mod tests {
 
             let named = |id: &str| format!("transaction/{id}");
             let after = |after: Option<String>| {
-                held_of_column(tx, grant, 0, &kind, None, &Page { limit: 2, after }).unwrap()
+                records_in_column(tx, grant, 0, &kind, None, &Page { limit: 2, after }).unwrap()
             };
             assert_eq!(after(None), records[..3]);
             assert_eq!(after(Some(named(&records[4].long()))), records[5..8]);
@@ -488,7 +490,7 @@ mod tests {
                     limit: usize::MAX - 1,
                     after: None,
                 };
-                held_of_column(tx, grant, 0, &kind, Some(&only), &page).unwrap()
+                records_in_column(tx, grant, 0, &kind, Some(&only), &page).unwrap()
             };
             assert_eq!(one(&records[6].long()), records[6..7]);
             assert!(one("order-7").is_empty());

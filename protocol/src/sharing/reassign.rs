@@ -8,14 +8,14 @@ use crate::{
         id::{GrantId, RelationshipId},
         path::{RecordPath, Selector},
     },
-    peer::about::{RuleRow, note, rule, whose},
+    peer::subject::{HomeKindRow, load_home_kind, load_subject, set_subject},
     record,
     sharing::{
         delivery::{Followers, withdraw_removed},
         flight, suspended,
     },
     step::{
-        command::{NodeKind, Whose, Written},
+        command::{NodeKind, RecordSubject, WrittenField},
         table::Key,
         tx::{StepResult, Tx},
     },
@@ -23,17 +23,17 @@ use crate::{
 
 /// Changes whom records are about. Peers that lose a record are notified that it is gone, and peers
 /// that gain it get it. Returns the grants with something to send, each with its peer.
-pub(crate) fn records(
+pub(crate) fn reassign_records(
     tx: &mut Tx<'_>,
-    records: &[(RecordPath, Whose)],
-    written: &[Written],
+    records: &[(RecordPath, RecordSubject)],
+    written: &[WrittenField],
 ) -> StepResult<BTreeSet<(RelationshipId, GrantId)>> {
     let mut marked = BTreeSet::new();
     if records.is_empty() {
         return Ok(marked);
     }
 
-    let mut followers = Followers::of(tx)?;
+    let mut followers = Followers::new(tx)?;
     // A record that this step made has been sent to nobody.
     let created: BTreeSet<&RecordPath> = written
         .iter()
@@ -45,30 +45,30 @@ pub(crate) fn records(
         .iter()
         .filter(|(record, _)| !created.contains(record))
     {
-        let before = whose(tx, record)?;
+        let before = load_subject(tx, record)?;
         if before != *after {
             losers.push(before);
         }
     }
 
-    let mut in_flight = flight::under_way(tx, losers)?;
+    let mut in_flight = flight::grants_in_flight(tx, losers)?;
     for (record, after) in records {
-        let before = whose(tx, record)?;
-        let fields = record::all_of(tx, record)?;
+        let before = load_subject(tx, record)?;
+        let fields = record::field_versions(tx, record)?;
         if before == *after {
             continue;
         }
-        if matches!(before, Whose::Peer(_)) {
-            record::changes_hands(tx, record, written)?;
+        if matches!(before, RecordSubject::Peer(_)) {
+            record::mark_subject_changed(tx, record, written)?;
         }
 
-        note(tx, record, *after)?;
-        tx.note_changed(record);
+        set_subject(tx, record, *after)?;
+        tx.note_record_changed(record);
         let loses = |peer, selector: &Selector| {
-            before.goes_to(peer, selector) && !after.goes_to(peer, selector)
+            before.may_go_to(peer, selector) && !after.may_go_to(peer, selector)
         };
         let gains = |peer, selector: &Selector| {
-            !before.goes_to(peer, selector) && after.goes_to(peer, selector)
+            !before.may_go_to(peer, selector) && after.may_go_to(peer, selector)
         };
         marked.extend(withdraw_removed(
             tx,
@@ -78,8 +78,14 @@ pub(crate) fn records(
             loses,
         )?);
         for field in &fields {
-            marked.extend(followers.mark(tx, &field.path, Some(field.version), before, loses)?);
-            marked.extend(followers.mark(tx, &field.path, None, *after, gains)?);
+            marked.extend(followers.mark_due(
+                tx,
+                &field.path,
+                Some(field.version),
+                before,
+                loses,
+            )?);
+            marked.extend(followers.mark_due(tx, &field.path, None, *after, gains)?);
         }
     }
     Ok(marked)
@@ -88,13 +94,13 @@ pub(crate) fn records(
 /// Switches a home to the lending rule of its kind, including a home that predates the rule. A `*`
 /// then covers different records, so such grants are suspended until the person has reviewed them.
 pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
-    let is_company = kind == NodeKind::Vendor;
-    if rule(tx)?.is_some_and(|rule| rule.companys) != is_company {
-        suspended::columns(tx, kind)?;
+    let is_company = kind == NodeKind::Company;
+    if load_home_kind(tx)?.is_some_and(|rule| rule.is_company) != is_company {
+        suspended::suspend_column_grants(tx, kind)?;
         tx.put(
             &Key::meta("about"),
-            &RuleRow {
-                companys: is_company,
+            &HomeKindRow {
+                is_company,
                 since: tx.wall(),
             },
         );

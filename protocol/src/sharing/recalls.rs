@@ -19,7 +19,7 @@ use crate::{
     peer::{case::Case, incarnation, log, postings, relationship::Relationship},
     sharing::{grant::Grant, grant_history, holding, sweeps},
     step::{
-        command::{Delivery, Direction, Mode, Purge},
+        command::{Delivery, Direction, Mode, PurgeState},
         store::StoreResult,
         table::Key,
         tx::{Note, Tx},
@@ -27,7 +27,7 @@ use crate::{
     wire::{
         body::Revoked,
         header::Hash,
-        recall::{LoanOutcome, Recall, Recalled, Receipt, Sweep},
+        recall::{Recall, RecallOutcome, RecallReceipt, RecalledGrant, Sweep},
     },
 };
 
@@ -40,7 +40,7 @@ pub(crate) struct Recalls {
     /// Counts the revocations that were added.
     version: u64,
     /// Oldest first.
-    loans: Vec<OpenLoan>,
+    grants: Vec<OpenRevocation>,
     sweep: Option<OpenSweep>,
     pub(crate) changed_at: Timestamp,
     stored: Option<StoredPost>,
@@ -51,7 +51,7 @@ pub(crate) struct Recalls {
 impl Coded for Recalls {}
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct OpenLoan {
+struct OpenRevocation {
     grant: GrantId,
     version: u64,
     /// Whether a receipt has confirmed that the grant has ended at the holder.
@@ -78,12 +78,12 @@ pub(crate) struct StoredPost {
 }
 
 impl Recalls {
-    pub(crate) fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
+    pub(crate) fn load_or_default(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::recalls(peer))?.unwrap_or_default())
     }
 
     /// Changes a peer's row if it has one, and writes it if that made a difference.
-    pub(crate) fn change(
+    pub(crate) fn update(
         tx: &mut Tx<'_>,
         peer: RelationshipId,
         change: impl FnOnce(&mut Self),
@@ -101,14 +101,14 @@ impl Recalls {
 
     /// Lists the revocation of a grant. A gift needs none, since only its giver's log can change
     /// it.
-    pub(crate) fn add_loan(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
+    pub(crate) fn add_revocation(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
         if grant.mode == Mode::Give {
             return Ok(());
         }
 
         Self::add(tx, grant.relationship, |row| {
-            row.loans.retain(|open| open.grant != grant.id);
-            row.loans.push(OpenLoan {
+            row.grants.retain(|open| open.grant != grant.id);
+            row.grants.push(OpenRevocation {
                 grant: grant.id,
                 version: row.version,
                 is_delivered: false,
@@ -118,13 +118,13 @@ impl Recalls {
 
     /// Lists the end of all grants to a peer. Call it before the known ones are revoked.
     pub(crate) fn add_sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-        let sweep = sweeps::make(tx, peer.id)?;
-        let own_log = log::own(tx, peer)?;
+        let sweep = sweeps::create(tx, peer.id)?;
+        let own_log = log::load_own(tx, peer)?;
         Self::add(tx, peer.id, |row| {
             row.sweep = Some(OpenSweep {
                 sweep,
                 version: row.version,
-                next_entry: (own_log.log, own_log.next),
+                next_entry: (own_log.log, own_log.next_sequence),
             });
         })
     }
@@ -136,7 +136,7 @@ impl Recalls {
         peer: RelationshipId,
         insert: impl FnOnce(&mut Self),
     ) -> StoreResult<()> {
-        let mut row = Self::of(tx, peer)?;
+        let mut row = Self::load_or_default(tx, peer)?;
         if row.version == 0 {
             row.slot = tx.random_bytes();
         }
@@ -145,7 +145,7 @@ impl Recalls {
         row.changed_at = tx.wall();
         insert(&mut row);
         tx.put(&Key::recalls(peer), &row);
-        tx.note(Note::Recall(peer));
+        tx.note(Note::RecallChanged(peer));
         Ok(())
     }
 
@@ -160,7 +160,7 @@ impl Recalls {
     }
 
     /// Like [`Self::change_slot`], for a peer's stored row, if it has one.
-    pub(crate) fn change_slot_of(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+    pub(crate) fn change_stored_slot(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
         if let Some(mut row) = tx.get::<Self>(&Key::recalls(peer))? {
             row.change_slot(tx.rng);
             tx.put(&Key::recalls(peer), &row);
@@ -174,7 +174,7 @@ impl Recalls {
     }
 
     /// Records a market's answer to a post. `None` means that no market stored it.
-    pub(crate) fn posted(&mut self, stored: Option<StoredPost>) {
+    pub(crate) fn record_post_result(&mut self, stored: Option<StoredPost>) {
         self.is_refused = stored.is_none();
         self.stored = stored.or(self.stored);
     }
@@ -183,7 +183,7 @@ impl Recalls {
     pub(crate) fn post_due_in(&self, digest: Hash, now: Timestamp) -> Duration {
         match self.stored {
             Some(stored) if stored.digest == digest && stored.at <= now => {
-                postings::repetition(stored.at.since(self.changed_at))
+                postings::repeat_wait(stored.at.since(self.changed_at))
                     .saturating_sub(now.since(stored.at))
             }
             _ => Duration::ZERO,
@@ -191,26 +191,26 @@ impl Recalls {
     }
 
     /// How far the recall of a grant has come. `None` if it is not listed.
-    pub(crate) fn delivery_of_loan(&self, grant: GrantId) -> Option<Delivery> {
-        let open = self.loans.iter().find(|open| open.grant == grant)?;
+    pub(crate) fn revocation_delivery(&self, grant: GrantId) -> Option<Delivery> {
+        let open = self.grants.iter().find(|open| open.grant == grant)?;
         Some(if open.is_delivered {
             Delivery::Delivered
         } else {
-            self.delivery_of_version(open.version)
+            self.version_delivery(open.version)
         })
     }
 
     /// How far the sweep has come, and when it was made. `None` if none is open.
-    pub(crate) fn delivery_of_sweep(
+    pub(crate) fn sweep_delivery(
         &self,
         tx: &Tx<'_>,
         peer: &Relationship,
     ) -> StoreResult<Option<(Delivery, Timestamp)>> {
         let open = self.open_sweep(tx, peer)?;
-        Ok(open.map(|open| (self.delivery_of_version(open.version), open.sweep.at)))
+        Ok(open.map(|open| (self.version_delivery(open.version), open.sweep.at)))
     }
 
-    fn delivery_of_version(&self, version: u64) -> Delivery {
+    fn version_delivery(&self, version: u64) -> Delivery {
         if self.stored.is_some_and(|stored| version <= stored.version) {
             Delivery::Kept
         } else {
@@ -224,27 +224,31 @@ impl Recalls {
             return Ok(None);
         };
         let is_needless =
-            !peer.is_doubted() && log::own(tx, peer)?.is_acknowledged(open.next_entry);
+            !peer.is_doubted() && log::load_own(tx, peer)?.is_acknowledged(open.next_entry);
         Ok(if is_needless { None } else { Some(open) })
     }
 
     /// The listed revocations that are still unconfirmed, each with its version.
-    fn open_loans(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Recalled, u64)>> {
+    fn unconfirmed_revocations(
+        &self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+    ) -> StoreResult<Vec<(RecalledGrant, u64)>> {
         // A doubted peer that does not know a grant proves nothing about the real one. And a holder
         // that has dropped a grant confirms it once more when our log reaches it, which a pause
         // delays.
-        let has_answered =
-            !peer.is_doubted() && (peer.is_superseded() || !log::own(tx, peer)?.is_ahead());
+        let has_answered = !peer.is_doubted()
+            && (peer.is_superseded() || !log::load_own(tx, peer)?.has_unacknowledged());
 
         let mut open = Vec::new();
-        for listed in &self.loans {
+        for listed in &self.grants {
             let Some(grant) = Grant::find(tx, peer.id, listed.grant)? else {
                 continue;
             };
-            if grant.is_lost() && has_answered {
+            if grant.is_purge_lost() && has_answered {
                 continue;
             }
-            if let Some(recalled) = unconfirmed(&grant) {
+            if let Some(recalled) = unconfirmed_revocation(&grant) {
                 open.push((recalled, listed.version));
             }
         }
@@ -253,17 +257,17 @@ impl Recalls {
 }
 
 /// The revoked selectors of a grant whose purge is not confirmed. `None` if there are none.
-fn unconfirmed(grant: &Grant) -> Option<Recalled> {
+fn unconfirmed_revocation(grant: &Grant) -> Option<RecalledGrant> {
     let mut selectors = Vec::new();
     let mut newest = None;
     for (index, lent) in (0..).zip(&grant.selectors) {
-        if lent.taken_back.is_some() && !lent.purged {
+        if lent.revoked_at.is_some() && !lent.purged {
             selectors.push(index);
-            newest = newest.max(lent.taken_back);
+            newest = newest.max(lent.revoked_at);
         }
     }
 
-    Some(Recalled {
+    Some(RecalledGrant {
         at: newest?,
         revoked: Revoked {
             grant: grant.id,
@@ -273,18 +277,18 @@ fn unconfirmed(grant: &Grant) -> Option<Recalled> {
 }
 
 /// Whether a peer has yet to confirm a revocation.
-pub(crate) fn is_open(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let row = Recalls::of(tx, peer.id)?;
-    Ok(row.open_sweep(tx, peer)?.is_some() || !row.open_loans(tx, peer)?.is_empty())
+pub(crate) fn has_unconfirmed(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    let row = Recalls::load_or_default(tx, peer.id)?;
+    Ok(row.open_sweep(tx, peer)?.is_some() || !row.unconfirmed_revocations(tx, peer)?.is_empty())
 }
 
 /// Whether the peer may hold grants of ours that this copy of our home does not know.
-pub(crate) fn may_lack_loans(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    Ok(peer.is_superseded() || peer.is_contested_there() || incarnation::waits(tx, peer)?)
+pub(crate) fn may_lack_grants(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    Ok(peer.is_superseded() || peer.is_contested_by_peer() || incarnation::awaits_peer(tx, peer)?)
 }
 
 /// A signed recall that is ready to be sent.
-pub(crate) struct Outgoing {
+pub(crate) struct OutgoingRecall {
     pub(crate) recall: Recall,
     /// It has all revocations up to this version.
     pub(crate) version: u64,
@@ -292,31 +296,34 @@ pub(crate) struct Outgoing {
 
 /// Drops what a peer has confirmed from its row, and makes the recall of the rest. `None` if
 /// nothing is left.
-pub(crate) fn outgoing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Option<Outgoing>> {
-    let row = Recalls::of(tx, peer.id)?;
+pub(crate) fn prepare_outgoing(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+) -> StoreResult<Option<OutgoingRecall>> {
+    let row = Recalls::load_or_default(tx, peer.id)?;
     if row.version == 0 {
         return Ok(None);
     }
 
     let sweep = row.open_sweep(tx, peer)?.cloned();
-    let (revocations, versions): (Vec<Recalled>, Vec<u64>) =
-        row.open_loans(tx, peer)?.into_iter().unzip();
+    let (revocations, versions): (Vec<RecalledGrant>, Vec<u64>) =
+        row.unconfirmed_revocations(tx, peer)?.into_iter().unzip();
     if revocations.is_empty() && sweep.is_none() {
         tx.delete(&Key::recalls(peer.id));
         return Ok(None);
     }
 
-    Recalls::change(tx, peer.id, |row| {
-        row.loans
+    Recalls::update(tx, peer.id, |row| {
+        row.grants
             .retain(|listed| versions.binary_search(&listed.version).is_ok());
         row.sweep.clone_from(&sweep);
     })?;
 
     let binding = peer.recall_binding(Direction::Given);
-    let sign = |bytes: &[u8]| peer.sign(tx, Recall::SIGNED_AS, bytes);
+    let sign = |bytes: &[u8]| peer.sign(tx, Recall::SIGNATURE_DOMAIN, bytes);
     let recall = Recall::new(revocations, sweep.map(|open| open.sweep), &binding, sign);
     let first_left_out = versions.get(recall.loans.len());
-    Ok(Some(Outgoing {
+    Ok(Some(OutgoingRecall {
         recall,
         version: first_left_out.map_or(row.version, |version| version - 1),
     }))
@@ -326,14 +333,14 @@ pub(crate) fn outgoing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Opti
 pub(crate) fn record_receipt(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    sent: &Outgoing,
-    receipt: &Receipt,
+    sent: &OutgoingRecall,
+    receipt: &RecallReceipt,
 ) -> StoreResult<bool> {
-    let written_before = tx.written();
+    let written_before = tx.write_totals();
     let mut ended = Vec::new();
     for (recalled, outcome) in sent.recall.loans.iter().zip(&receipt.outcomes) {
         let Some(mut grant) =
-            Grant::find_as(tx, peer.id, recalled.revoked.grant, Direction::Given)?
+            Grant::find_with_direction(tx, peer.id, recalled.revoked.grant, Direction::Given)?
         else {
             continue;
         };
@@ -341,35 +348,35 @@ pub(crate) fn record_receipt(
         let selectors = &recalled.revoked.selectors;
         let is_unpurged = |index: &u16| !grant.selectors[usize::from(*index)].purged;
         match outcome {
-            LoanOutcome::Ended => ended.push(grant.id),
-            LoanOutcome::Purged if selectors.iter().any(is_unpurged) => {
-                grant.purged(tx, selectors);
-                grant_history::of_purge(tx, peer, &grant, tx.wall());
+            RecallOutcome::Ended => ended.push(grant.id),
+            RecallOutcome::Purged if selectors.iter().any(is_unpurged) => {
+                grant.mark_purged(tx, selectors);
+                grant_history::emit_purge(tx, peer, &grant, tx.wall());
             }
             // The holder accepts nothing more from our log, so it will never learn of this grant
             // from us.
-            LoanOutcome::Unknown if peer.is_superseded() && !grant.is_lost() => {
-                grant.lost.extend(grant.awaited());
+            RecallOutcome::Unknown if peer.is_superseded() && !grant.is_purge_lost() => {
+                grant.lost.extend(grant.awaiting_purge());
                 grant.save(tx);
             }
-            LoanOutcome::Purged | LoanOutcome::Unknown => {}
+            RecallOutcome::Purged | RecallOutcome::Unknown => {}
         }
     }
 
-    Recalls::change(tx, peer.id, |row| {
-        for listed in &mut row.loans {
+    Recalls::update(tx, peer.id, |row| {
+        for listed in &mut row.grants {
             listed.is_delivered |= listed.version <= sent.version && ended.contains(&listed.grant);
         }
         row.sweep
             .take_if(|open| Some(open.sweep) == sent.recall.sweep);
     })?;
     if let Some(sweep) = sent.recall.sweep
-        && may_lack_loans(tx, peer)?
+        && may_lack_grants(tx, peer)?
     {
-        let own_log = log::own(tx, peer)?;
+        let own_log = log::load_own(tx, peer)?;
         sweeps::note_receipt(tx, peer.id, own_log.log, sweep)?;
     }
-    Ok(tx.written() != written_before)
+    Ok(tx.write_totals() != written_before)
 }
 
 /// Applies a peer's verified recall. Repeating one changes nothing.
@@ -377,15 +384,15 @@ pub(crate) fn apply(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     recall: &Recall,
-) -> StoreResult<Vec<LoanOutcome>> {
+) -> StoreResult<Vec<RecallOutcome>> {
     if let Some(sweep) = recall.sweep
-        && sweeps::spend(tx, peer.id, &[sweep])?
+        && sweeps::mark_spent(tx, peer.id, &[sweep])?
     {
         sweeps::note_applied(tx, peer.id, sweep)?;
         let at = sweep.at.min(tx.wall());
-        for mut grant in Grant::open_with(tx, peer.id)? {
+        for mut grant in Grant::load_open_with(tx, peer.id)? {
             if grant.direction == Direction::Held && grant.mode != Mode::Give {
-                let indexes = grant.live_selectors();
+                let indexes = grant.live_indexes();
                 holding::end_selectors(tx, peer, &mut grant, &indexes, at)?;
             }
         }
@@ -393,20 +400,21 @@ pub(crate) fn apply(
 
     let mut outcomes = Vec::new();
     for recalled in &recall.loans {
-        let Some(mut grant) = Grant::find_as(tx, peer.id, recalled.revoked.grant, Direction::Held)?
+        let Some(mut grant) =
+            Grant::find_with_direction(tx, peer.id, recalled.revoked.grant, Direction::Held)?
         else {
-            outcomes.push(LoanOutcome::Unknown);
+            outcomes.push(RecallOutcome::Unknown);
             continue;
         };
 
-        let mut indexes = grant.live_selectors();
+        let mut indexes = grant.live_indexes();
         indexes.retain(|index| recalled.revoked.selectors.contains(index));
         let at = recalled.at.min(tx.wall());
         holding::end_selectors(tx, peer, &mut grant, &indexes, at)?;
-        outcomes.push(if grant.purge == Purge::Confirmed {
-            LoanOutcome::Purged
+        outcomes.push(if grant.purge == PurgeState::Confirmed {
+            RecallOutcome::Purged
         } else {
-            LoanOutcome::Ended
+            RecallOutcome::Ended
         });
     }
     Ok(outcomes)

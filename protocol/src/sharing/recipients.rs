@@ -15,10 +15,10 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
     },
-    peer::{about, budget, petname::is_unseen},
+    peer::{budget, petname::is_invisible, subject},
     step::{
         command::Recipient,
-        shared::{self, Sort},
+        shared::{self, SharedKind},
         store::StoreResult,
         table::Key,
         task::Task,
@@ -41,7 +41,7 @@ impl Recipient {
     }
 
     /// Whether one of its selectors equals or covers this one.
-    fn gets(&self, selector: &Selector) -> bool {
+    fn receives(&self, selector: &Selector) -> bool {
         let covers = |own: &Selector| matches!(selector, Selector::Field(path) if own.covers(path));
         self.selectors
             .iter()
@@ -53,7 +53,7 @@ impl Recipient {
         let received = selectors
             .iter()
             .copied()
-            .filter(|selector| self.gets(selector));
+            .filter(|selector| self.receives(selector));
         let selectors: Vec<_> = received.take(RECIPIENT_SELECTORS_MAX).cloned().collect();
         if selectors.is_empty() {
             return None;
@@ -76,7 +76,7 @@ impl Recipient {
 }
 
 /// Those of the recipients who get any of these selectors, each with only these.
-pub(crate) fn of_selectors<'s>(
+pub(crate) fn narrow_to_selectors<'s>(
     recipients: &[Recipient],
     selectors: impl IntoIterator<Item = &'s Selector>,
 ) -> Vec<Recipient> {
@@ -88,20 +88,24 @@ pub(crate) fn of_selectors<'s>(
 }
 
 /// Whether everybody among `required` who gets this selector is also among `listed` for it.
-pub(crate) fn are_among(required: &[Recipient], listed: &[Recipient], selector: &Selector) -> bool {
+pub(crate) fn are_all_listed(
+    required: &[Recipient],
+    listed: &[Recipient],
+    selector: &Selector,
+) -> bool {
     let is_listed = |recipient: &Recipient| {
         listed.iter().any(|other| {
-            other.name == recipient.name && other.site == recipient.site && other.gets(selector)
+            other.name == recipient.name && other.site == recipient.site && other.receives(selector)
         })
     };
     required
         .iter()
-        .filter(|recipient| recipient.gets(selector))
+        .filter(|recipient| recipient.receives(selector))
         .all(is_listed)
 }
 
 /// The extra for a body with these selectors, if there is any recipient.
-pub(crate) fn extra<'s>(
+pub(crate) fn to_extra<'s>(
     recipients: &[Recipient],
     selectors: impl IntoIterator<Item = &'s Selector>,
 ) -> Option<NamedRecipients> {
@@ -125,7 +129,7 @@ pub(crate) fn extra<'s>(
 }
 
 /// Reads the extra of a body with these selectors. An index without a selector names nothing.
-pub(crate) fn heard<'s>(
+pub(crate) fn from_extra<'s>(
     extra: Option<NamedRecipients>,
     selectors: impl IntoIterator<Item = &'s Selector>,
 ) -> Vec<Recipient> {
@@ -151,40 +155,45 @@ pub(crate) fn heard<'s>(
 pub(crate) fn weight(recipients: &[Recipient]) -> u64 {
     recipients
         .iter()
-        .map(|recipient| budget::weight(&recipient.selectors, &[&recipient.name, &recipient.site]))
+        .map(|recipient| {
+            budget::cost_bytes(&recipient.selectors, &[&recipient.name, &recipient.site])
+        })
         .sum()
 }
 
 /// A company's recipients for one purpose, in ascending order of name.
 #[derive(Default, Serialize, Deserialize)]
-struct Row(Vec<Recipient>);
+struct RecipientsRow(Vec<Recipient>);
 
-impl Coded for Row {}
+impl Coded for RecipientsRow {}
 
 fn key(purpose: &str) -> Key {
     Key::meta(&format!("recipients/{purpose}"))
 }
 
 /// Loads our recipients for a purpose.
-pub(crate) fn ours(tx: &Tx<'_>, purpose: &str) -> StoreResult<Vec<Recipient>> {
-    Ok(tx.get::<Row>(&key(purpose))?.unwrap_or_default().0)
+pub(crate) fn load_for_purpose(tx: &Tx<'_>, purpose: &str) -> StoreResult<Vec<Recipient>> {
+    Ok(tx
+        .get::<RecipientsRow>(&key(purpose))?
+        .unwrap_or_default()
+        .0)
 }
 
 fn save(tx: &mut Tx<'_>, purpose: &str, recipients: Vec<Recipient>) {
     if recipients.is_empty() {
         tx.delete(&key(purpose));
     } else {
-        tx.put(&key(purpose), &Row(recipients));
+        tx.put(&key(purpose), &RecipientsRow(recipients));
     }
-    SHARED.changed(tx, purpose);
+    SHARED.note_changed(tx, purpose);
 }
 
 /// Loads our recipients for all purposes, each with its purpose.
-fn listed(tx: &Tx<'_>) -> StoreResult<Vec<(&'static str, Recipient)>> {
+fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<(&'static str, Recipient)>> {
     let mut recipients = Vec::new();
     for purpose in Purpose::all() {
         recipients.extend(
-            ours(tx, purpose)?
+            load_for_purpose(tx, purpose)?
                 .into_iter()
                 .map(|recipient| (purpose, recipient)),
         );
@@ -193,20 +202,24 @@ fn listed(tx: &Tx<'_>) -> StoreResult<Vec<(&'static str, Recipient)>> {
 }
 
 /// All shards of a company have the same list for each purpose.
-pub(crate) const SHARED: Sort = Sort {
-    word: "recipients",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "recipients",
     rank: 15,
     ids: |tx| {
-        let mut purposes: Vec<_> = listed(tx)?
+        let mut purposes: Vec<_> = load_all(tx)?
             .into_iter()
             .map(|(purpose, _)| purpose.to_owned())
             .collect();
         purposes.dedup();
         Ok(purposes)
     },
-    read: |tx, purpose| Ok(tx.get::<Row>(&key(purpose))?.map(|row| row.encode())),
+    read: |tx, purpose| {
+        Ok(tx
+            .get::<RecipientsRow>(&key(purpose))?
+            .map(|row| row.encode()))
+    },
     adopt: |tx, purpose, bytes| {
-        let Row(recipients) = bytes.map(shared::decode).transpose()?.unwrap_or_default();
+        let RecipientsRow(recipients) = bytes.map(shared::decode).transpose()?.unwrap_or_default();
         save(tx, purpose, recipients);
         Ok(())
     },
@@ -215,7 +228,7 @@ pub(crate) const SHARED: Sort = Sort {
 /// Lists or changes a company's recipients. The output is the list afterwards, each with its
 /// purpose.
 #[derive(Debug)]
-pub enum OurRecipients {
+pub enum RecipientsTask {
     /// Changes nothing.
     List,
     /// Adds one for a purpose, or replaces the one of the same name there.
@@ -224,23 +237,23 @@ pub enum OurRecipients {
     Remove(String),
 }
 
-impl Task for OurRecipients {
+impl Task for RecipientsTask {
     type Output = Vec<(&'static str, Recipient)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        about::require_company(tx)?;
+        subject::require_company(tx)?;
         match self {
             Self::List => {}
             Self::Add(purpose, new) => add(tx, purpose.as_str(), new)?,
             Self::Remove(name) => remove(tx, &name)?,
         }
-        Ok(listed(tx)?)
+        Ok(load_all(tx)?)
     }
 }
 
 /// Removes the recipient of this name from all purposes.
 fn remove(tx: &mut Tx<'_>, name: &str) -> StepResult<()> {
-    let mut matches = listed(tx)?;
+    let mut matches = load_all(tx)?;
     matches.retain(|(_, recipient)| recipient.name == name);
     if matches.is_empty() {
         let name = name.chars().take(NAME_MAX_BYTES).collect();
@@ -248,7 +261,7 @@ fn remove(tx: &mut Tx<'_>, name: &str) -> StepResult<()> {
     }
 
     for (purpose, _) in matches {
-        let mut recipients = ours(tx, purpose)?;
+        let mut recipients = load_for_purpose(tx, purpose)?;
         recipients.retain(|recipient| recipient.name != name);
         save(tx, purpose, recipients);
     }
@@ -259,7 +272,7 @@ fn remove(tx: &mut Tx<'_>, name: &str) -> StepResult<()> {
 fn add(tx: &mut Tx<'_>, purpose: &str, new: Recipient) -> StepResult<()> {
     if !is_recipient_name(&new.name)
         || !new.name.contains(char::is_alphanumeric)
-        || new.name.contains(is_unseen)
+        || new.name.contains(is_invisible)
     {
         return Err(Refusal::BadRecipientName {
             most: NAME_MAX_BYTES as u64,
@@ -278,7 +291,7 @@ fn add(tx: &mut Tx<'_>, purpose: &str, new: Recipient) -> StepResult<()> {
         .into());
     }
 
-    let mut recipients = ours(tx, purpose)?;
+    let mut recipients = load_for_purpose(tx, purpose)?;
     match recipients.binary_search_by(|known| known.name.cmp(&new.name)) {
         Ok(index) => recipients[index] = new,
         Err(_) if recipients.len() >= RECIPIENTS_MAX => {

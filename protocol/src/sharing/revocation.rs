@@ -6,11 +6,11 @@ use crate::{
     sharing::{
         delivery,
         field_keys::destroy_keys,
-        grant::{Ended, Grant, forget_end, overlap},
+        grant::{Ended, Grant, cancel_expiry, overlap},
         recalls::Recalls,
     },
     step::{
-        command::{Direction, Mode, Purge, RevokedGrant},
+        command::{Direction, Mode, PurgeState, RevokedGrant},
         job::Job,
         store::StoreResult,
         table::Key,
@@ -24,7 +24,7 @@ use crate::{
 
 /// Revokes selectors of one grant (docs/PROTOCOL.md §15). In one step it appends the entry, lists
 /// the recall, destroys the keys and drops unacknowledged payloads.
-pub(crate) fn take_back(
+pub(crate) fn revoke(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
@@ -32,15 +32,15 @@ pub(crate) fn take_back(
 ) -> StepResult<RevokedGrant> {
     // The entry precedes whatever replaces the dropped payloads, so that nothing later appears to
     // be lent under these selectors.
-    let own_log = log::own(tx, relationship)?;
-    grant.revoked_in = Some((own_log.log, own_log.next));
+    let own_log = log::load_own(tx, relationship)?;
+    grant.revoked_in = Some((own_log.log, own_log.next_sequence));
     let body = Revoked {
         grant: grant.id,
         selectors: indexes.to_vec(),
     };
     log::append(tx, relationship, &body, None)?;
 
-    Recalls::add_loan(tx, grant)?;
+    Recalls::add_revocation(tx, grant)?;
     stop_lending(tx, relationship, grant, indexes)
 }
 
@@ -53,18 +53,18 @@ pub(crate) fn stop_lending(
 ) -> StepResult<RevokedGrant> {
     let at = tx.wall();
     for index in indexes {
-        grant.selectors[usize::from(*index)].taken_back = Some(at);
+        grant.selectors[usize::from(*index)].revoked_at = Some(at);
     }
 
     drop_keys_and_followers(tx, grant, indexes)?;
     grant.backfill.retain(|(index, _)| !indexes.contains(index));
-    let remaining = grant.live_selectors();
+    let remaining = grant.live_indexes();
     withdraw_flights(tx, relationship, grant, indexes)?;
-    grant.purge = Purge::Awaited;
+    grant.purge = PurgeState::Awaited;
     if remaining.is_empty() {
         grant.ended = Some(Ended::Revoked { at });
-        forget_end(tx, grant);
-        drop_due(tx, grant)?;
+        cancel_expiry(tx, grant);
+        drop_pending_delivery(tx, grant)?;
     }
 
     grant.save(tx);
@@ -95,23 +95,23 @@ fn withdraw_flights(
     grant: &mut Grant,
     indexes: &[u16],
 ) -> StepResult<()> {
-    let log = log::own(tx, relationship)?.log;
+    let log = log::load_own(tx, relationship)?.log;
     for sequence in std::mem::take(&mut grant.unacknowledged) {
         log::drop_payload(tx, relationship.id.scope(log), sequence);
         tx.delete(&Key::flight(log, sequence));
-        let Some(wire) = log::kept(tx, relationship, log, sequence)? else {
+        let Some(wire) = log::load_body(tx, relationship, log, sequence)? else {
             continue;
         };
 
-        if let Some(cells) = wire.read::<Cells>() {
+        if let Some(cells) = wire.decode_as::<Cells>() {
             for cell in &cells.cells {
                 if !indexes.contains(&cell.selector) {
-                    delivery::due_again(tx, grant, cell)?;
+                    delivery::mark_due_again(tx, grant, cell)?;
                 }
             }
         } else if wire.kind == Granted::KIND {
-            destroy_keys(tx, grant.scoped(), &grant.live_selectors())?;
-        } else if let Some(keys) = wire.read::<KeysChanged>() {
+            destroy_keys(tx, grant.scoped(), &grant.live_indexes())?;
+        } else if let Some(keys) = wire.decode_as::<KeysChanged>() {
             for (index, _) in keys.keys {
                 destroy_keys(tx, grant.scoped(), &[index])?;
             }
@@ -121,7 +121,7 @@ fn withdraw_flights(
 }
 
 /// Deletes what an ended grant still had to deliver, and the versions that it lent once.
-fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
+fn drop_pending_delivery(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     if grant.mode == Mode::Once {
         tx.delete(&Key::lent_once(grant.id));
         tx.delete_all(&Key::once_versions_of(grant.id))?;
@@ -134,17 +134,17 @@ fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
 
 /// Lists the active grants to this peer that overlap these selectors, as pairs of grant id and
 /// selector.
-pub(crate) fn still_lent(
+pub(crate) fn find_overlapping(
     tx: &Tx<'_>,
     relationship: RelationshipId,
     selectors: &[Selector],
 ) -> StoreResult<Vec<(String, Selector)>> {
     let mut found = Vec::new();
-    for grant in Grant::open_with(tx, relationship)? {
+    for grant in Grant::load_open_with(tx, relationship)? {
         if grant.direction != Direction::Given || !grant.is_active(tx.wall()) {
             continue;
         }
-        for index in grant.live_selectors() {
+        for index in grant.live_indexes() {
             let lent = grant.selector(index);
             if selectors.iter().any(|selector| overlap(lent, selector)) {
                 found.push((grant.id.to_string(), lent.clone()));
@@ -162,14 +162,14 @@ pub(crate) fn close_expired(
     grant: &mut Grant,
     end: Timestamp,
 ) -> StepResult<()> {
-    let indexes = grant.live_selectors();
+    let indexes = grant.live_indexes();
     grant.ended = Some(Ended::Expired { at: end });
     withdraw_flights(tx, relationship, grant, &indexes)?;
     drop_keys_and_followers(tx, grant, &indexes)?;
     grant.backfill.clear();
-    grant.purge = Purge::Awaited;
-    drop_due(tx, grant)?;
+    grant.purge = PurgeState::Awaited;
+    drop_pending_delivery(tx, grant)?;
     // The holder may have sent its only `Purged` already.
-    grant.purged(tx, &[]);
+    grant.mark_purged(tx, &[]);
     Ok(())
 }

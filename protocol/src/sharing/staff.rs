@@ -18,10 +18,10 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, unreviewed::Unreviewed},
+    peer::{subject, unreviewed::Unreviewed},
     record,
     step::{
-        shared::{self, Sort, UNREADABLE},
+        shared::{self, SharedKind, UNREADABLE},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -105,16 +105,16 @@ impl Coded for Login {}
 
 impl Login {
     /// Loads all logins, sorted by name.
-    pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        let mut logins = tx.rows::<Self>(&Key::table(Table::Logins))?;
+    pub(crate) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        let mut logins = tx.scan_values::<Self>(&Key::table(Table::Logins))?;
         logins.sort_by_cached_key(|login| login.name.to_lowercase());
         Ok(logins)
     }
 
     /// Loads the login with this id. Refuses if it was removed or waits for the review after a
     /// restore.
-    pub(crate) fn working(tx: &Tx<'_>, id: LoginId) -> StepResult<Self> {
-        let is_unreviewed = Unreviewed::of(tx)?.has(id);
+    pub(crate) fn load_active(tx: &Tx<'_>, id: LoginId) -> StepResult<Self> {
+        let is_unreviewed = Unreviewed::load_or_default(tx)?.contains(id);
         match tx.get::<Self>(&Key::login(id.into()))? {
             Some(login) if !is_unreviewed => Ok(login),
             _ => Err(Refusal::LoginRefused {}.into()),
@@ -122,10 +122,10 @@ impl Login {
     }
 
     /// The logins of this name, in any capitals. There are two only if two shards added it at once.
-    fn named(tx: &Tx<'_>, name: &str) -> StepResult<Vec<Self>> {
-        about::require_company(tx)?;
+    fn find_by_name(tx: &Tx<'_>, name: &str) -> StepResult<Vec<Self>> {
+        subject::require_company(tx)?;
         let name = name.trim().to_lowercase();
-        Ok(Self::all(tx)?
+        Ok(Self::load_all(tx)?
             .into_iter()
             .filter(|login| login.name.to_lowercase() == name)
             .collect())
@@ -133,24 +133,24 @@ impl Login {
 }
 
 /// Whether this step's command comes from anybody but an employee whose role is below the owner's.
-fn is_owner_acting(tx: &Tx<'_>) -> StepResult<bool> {
+fn has_owner_rights(tx: &Tx<'_>) -> StepResult<bool> {
     let Some(id) = tx.audit.actor.as_ref().and_then(Actor::login_id) else {
         return Ok(true);
     };
-    Ok(Login::working(tx, id)?.role == Role::Owner)
+    Ok(Login::load_active(tx, id)?.role == Role::Owner)
 }
 
 /// Checks that its caller may send a credit note, a correction or a file, which only an owner may.
 ///
 /// It refuses with [`Refusal::OwnerSendsInvoice`].
 #[derive(Debug)]
-pub struct SendRestrictedInvoice;
+pub struct CheckRestrictedInvoice;
 
-impl Task for SendRestrictedInvoice {
+impl Task for CheckRestrictedInvoice {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if is_owner_acting(tx)? {
+        if has_owner_rights(tx)? {
             Ok(())
         } else {
             Err(Refusal::OwnerSendsInvoice {}.into())
@@ -167,18 +167,18 @@ const OWN_ACCOUNT: &str = "contact/me/iban";
 /// It refuses with [`Refusal::OwnerNamesAccounts`], unless an owner calls or each is
 /// `contact/me/iban`.
 #[derive(Debug)]
-pub struct NameAccounts(pub Vec<String>);
+pub struct CheckAccounts(pub Vec<String>);
 
-impl Task for NameAccounts {
+impl Task for CheckAccounts {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if is_owner_acting(tx)? {
+        if has_owner_rights(tx)? {
             return Ok(());
         }
 
         let path: FieldPath = OWN_ACCOUNT.parse().expect("it is a path");
-        let stored = record::present(tx, &path)?;
+        let stored = record::current_value(tx, &path)?;
         let typed = stored
             .map(|present| present.value.to_string())
             .unwrap_or_default();
@@ -195,24 +195,24 @@ impl Task for NameAccounts {
 }
 
 /// All shards of a company have the same logins.
-pub(crate) const SHARED: Sort = Sort {
-    word: "login",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "login",
     rank: 21,
     ids: |tx| {
-        Ok(Login::all(tx)?
+        Ok(Login::load_all(tx)?
             .iter()
             .map(|login| login.id.long())
             .collect())
     },
     read: |tx, id| {
-        let Some(id) = LoginId::whole(id) else {
+        let Some(id) = LoginId::parse(id) else {
             return Ok(None);
         };
         let login = tx.get::<Login>(&Key::login(id.into()))?;
         Ok(login.map(|login| login.encode()))
     },
     adopt: |tx, id, bytes| {
-        let key = Key::login(LoginId::whole(id).ok_or(UNREADABLE)?.into());
+        let key = Key::login(LoginId::parse(id).ok_or(UNREADABLE)?.into());
         match bytes.map(shared::decode::<Login>).transpose()? {
             Some(login) => tx.put(&key, &login),
             None => tx.delete(&key),
@@ -230,11 +230,11 @@ impl Task for ListLogins {
     type Output = Vec<(bool, Login)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        about::require_company(tx)?;
-        let unreviewed = Unreviewed::of(tx)?;
-        Ok(Login::all(tx)?
+        subject::require_company(tx)?;
+        let unreviewed = Unreviewed::load_or_default(tx)?;
+        Ok(Login::load_all(tx)?
             .into_iter()
-            .map(|login| (unreviewed.has(login.id), login))
+            .map(|login| (unreviewed.contains(login.id), login))
             .collect())
     }
 }
@@ -267,7 +267,7 @@ impl Task for AddLogin {
             .into());
         }
 
-        if !Login::named(tx, &name)?.is_empty() {
+        if !Login::find_by_name(tx, &name)?.is_empty() {
             return Err(Refusal::LoginExists { name }.into());
         }
 
@@ -286,7 +286,7 @@ impl Task for AddLogin {
             password: self.password,
         };
         tx.put(&Key::login(login.id.into()), &login);
-        SHARED.changed(tx, &login.id.long());
+        SHARED.note_changed(tx, &login.id.long());
         Ok(login)
     }
 }
@@ -300,10 +300,10 @@ impl Task for RemoveLogin {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Login> {
-        let mut logins = Login::named(tx, &self.0)?;
+        let mut logins = Login::find_by_name(tx, &self.0)?;
         for login in &logins {
             tx.delete(&Key::login(login.id.into()));
-            SHARED.changed(tx, &login.id.long());
+            SHARED.note_changed(tx, &login.id.long());
         }
         Ok(logins.pop().ok_or_else(|| Refusal::NoLogin {
             name: self.0.chars().take(NAME_MAX_BYTES).collect(),
@@ -332,10 +332,10 @@ impl Task for FindLogin {
             }
         }
 
-        let unreviewed = Unreviewed::of(tx)?;
-        Ok(Login::named(tx, &self.name)?
+        let unreviewed = Unreviewed::load_or_default(tx)?;
+        Ok(Login::find_by_name(tx, &self.name)?
             .into_iter()
-            .find(|login| !unreviewed.has(login.id)))
+            .find(|login| !unreviewed.contains(login.id)))
     }
 }
 
@@ -349,7 +349,7 @@ impl Coded for ProxySecret {}
 impl ProxySecret {
     /// Hashes a secret.
     #[must_use]
-    pub fn of(secret: &[u8]) -> Self {
+    pub fn from_secret(secret: &[u8]) -> Self {
         Self(sha256(&[b"allod/proxy-secret/1", secret]))
     }
 
@@ -368,7 +368,7 @@ impl Task for SetProxySecret {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        about::require_company(tx)?;
+        subject::require_company(tx)?;
         match self.0 {
             Some(secret) => tx.put(&ProxySecret::key(), &secret),
             None => tx.delete(&ProxySecret::key()),

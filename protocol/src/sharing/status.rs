@@ -14,55 +14,55 @@ use crate::{
         recalls::{self, Recalls},
     },
     step::{
-        command::{Delivery, Direction, Mode, Purge},
+        command::{Delivery, Direction, Mode, PurgeState},
         store::StoreResult,
         tx::Tx,
     },
 };
 
 /// What is known about what has reached one peer.
-pub(crate) struct Evidence {
-    own: OwnLog,
+pub(crate) struct DeliveryEvidence {
+    own_log: OwnLog,
     /// The sequence up to which a market stores our present log for the peer.
     stored_through: u64,
     is_doubted: bool,
     pub(crate) recalls: Recalls,
     /// Whether another copy of our home may have sent values that this one knows nothing of.
-    pub(crate) may_lack_loans: bool,
+    pub(crate) may_lack_grants: bool,
 }
 
-impl Evidence {
-    pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
-        let mut own_log = log::own(tx, peer)?;
+impl DeliveryEvidence {
+    pub(crate) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
+        let mut own_log = log::load_own(tx, peer)?;
         if peer.is_doubted() {
             // Whoever acknowledged it may be a thief.
             own_log.acknowledged = 0;
         }
 
-        let uses_market = own_log.is_ahead()
-            && peer.boxes.is_shared()
+        let uses_market = own_log.has_unacknowledged()
+            && peer.boxes.has_shared_market()
             && !peer.is_doubted()
             && !peer.is_superseded();
         let stored_through = if uses_market {
-            Postings::of(tx, peer.id)?.stored_through
+            Postings::load_or_default(tx, peer.id)?.stored_through
         } else {
             0
         };
-        let recalls = Recalls::of(tx, peer.id)?;
+        let recalls = Recalls::load_or_default(tx, peer.id)?;
         Ok(Self {
-            own: own_log,
+            own_log,
             stored_through,
             is_doubted: peer.is_doubted(),
             recalls,
-            may_lack_loans: recalls::may_lack_loans(tx, peer)?,
+            may_lack_grants: recalls::may_lack_grants(tx, peer)?,
         })
     }
 
     /// How far an entry of ours has come.
-    pub(crate) fn of_entry(&self, entry: (LogId, u64)) -> Delivery {
-        if self.own.is_acknowledged(entry) {
+    pub(crate) fn entry_delivery(&self, entry: (LogId, u64)) -> Delivery {
+        if self.own_log.is_acknowledged(entry) {
             Delivery::Delivered
-        } else if self.own.sequence_of(entry) <= self.stored_through {
+        } else if self.own_log.current_sequence_of(entry) <= self.stored_through {
             Delivery::Kept
         } else {
             Delivery::Queued
@@ -71,9 +71,9 @@ impl Evidence {
 
     /// How far a grant of ours has come with its values, or else its end if a revocation is
     /// unconfirmed.
-    pub(crate) fn of_grant(&self, tx: &Tx<'_>, grant: &Grant) -> StoreResult<Delivery> {
-        if grant.ended.is_some() || grant.purge == Purge::Awaited {
-            return Ok(self.of_end(grant));
+    pub(crate) fn grant_delivery(&self, tx: &Tx<'_>, grant: &Grant) -> StoreResult<Delivery> {
+        if grant.ended.is_some() || grant.purge == PurgeState::Awaited {
+            return Ok(self.end_delivery(grant));
         }
         if delivery::is_due(tx, grant)? {
             return Ok(Delivery::Queued);
@@ -81,15 +81,15 @@ impl Evidence {
 
         let newest_in_flight = grant.unacknowledged.iter().max();
         let last_entry = match newest_in_flight {
-            Some(sequence) => Some((self.own.log, *sequence)),
+            Some(sequence) => Some((self.own_log.log, *sequence)),
             None => grant.granted_in,
         };
-        Ok(last_entry.map_or(Delivery::Delivered, |entry| self.of_entry(entry)))
+        Ok(last_entry.map_or(Delivery::Delivered, |entry| self.entry_delivery(entry)))
     }
 
     /// How far the end of a grant of ours has come, or that of some of its selectors.
-    pub(crate) fn of_end(&self, grant: &Grant) -> Delivery {
-        if grant.purge == Purge::Confirmed {
+    pub(crate) fn end_delivery(&self, grant: &Grant) -> Delivery {
+        if grant.purge == PurgeState::Confirmed {
             return Delivery::Confirmed;
         }
         if grant.given_back {
@@ -98,28 +98,28 @@ impl Evidence {
 
         let by_log = grant
             .revoked_in
-            .map_or(Delivery::Queued, |entry| self.of_entry(entry));
+            .map_or(Delivery::Queued, |entry| self.entry_delivery(entry));
         let by_recall = self
             .recalls
-            .delivery_of_loan(grant.id)
+            .revocation_delivery(grant.id)
             .unwrap_or(Delivery::Queued);
         by_log.max(by_recall)
     }
 
     /// Whether we ended all or part of a grant early, and the holder may have a copy and has not
     /// received the end.
-    pub(crate) fn is_untold(&self, grant: &Grant, now: Timestamp) -> bool {
-        let was_sent = grant.delivered_through > 0 || self.may_lack_loans;
+    pub(crate) fn is_end_undelivered(&self, grant: &Grant, now: Timestamp) -> bool {
+        let was_sent = grant.delivered_through > 0 || self.may_lack_grants;
         let has_copy = matches!(grant.mode, Mode::Follow | Mode::Once) && was_sent;
         let has_expired_anyway = matches!(grant.ended, Some(Ended::Expired { at }) if at <= now);
         let is_early = grant.revoked_in.is_some() || grant.ended_early(now);
-        let is_awaited = grant.direction == Direction::Given && grant.purge == Purge::Awaited;
-        let is_unknown_to_holder = grant.is_lost() && !self.is_doubted;
+        let is_awaited = grant.direction == Direction::Given && grant.purge == PurgeState::Awaited;
+        let is_unknown_to_holder = grant.is_purge_lost() && !self.is_doubted;
         is_awaited
             && has_copy
             && is_early
             && !has_expired_anyway
             && !is_unknown_to_holder
-            && self.of_end(grant) < Delivery::Delivered
+            && self.end_delivery(grant) < Delivery::Delivered
     }
 }

@@ -12,7 +12,7 @@ use crate::{
         value::Value,
     },
     peer::case::Case,
-    record::{self, writing::take_out},
+    record::{self, writing::remove_without_digests},
     sharing::{
         ask::Ask,
         grant::{Grant, covers},
@@ -50,7 +50,7 @@ impl Summary {
 
     /// The summary at this path.
     #[must_use]
-    pub fn at(path: &FieldPath) -> Option<Self> {
+    pub fn from_path(path: &FieldPath) -> Option<Self> {
         if !Self::is_record(&path.record) {
             return None;
         }
@@ -73,20 +73,20 @@ impl Summary {
 /// Removes the summaries that no open ask and no open grant covers, and then writes these texts. A
 /// summary that is covered, for whichever peer, stays as it is.
 #[derive(Debug)]
-pub struct Renew(pub Vec<(FieldPath, Value)>);
+pub struct RenewSummaries(pub Vec<(FieldPath, Value)>);
 
-impl Task for Renew {
+impl Task for RenewSummaries {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let record: RecordPath = "summary/payments".parse().expect("it is a path");
-        let row = record::row_of(tx, &record)?;
+        let row = record::find_row(tx, &record)?;
         if row.is_none() && self.0.is_empty() {
             return Ok(());
         }
 
-        let mut asks = Ask::all_open(tx)?;
-        let mut grants = Grant::all_open(tx)?;
+        let mut asks = Ask::load_all_open(tx)?;
+        let mut grants = Grant::load_all_open(tx)?;
         asks.retain(|ask| ask.direction == AskDirection::In && ask.state == AskState::Open);
         grants.retain(|grant| grant.direction == Direction::Given && !grant.is_over());
         let is_free = |path: &FieldPath| {
@@ -99,16 +99,16 @@ impl Task for Renew {
 
         for field in row.iter().flat_map(|row| &row.fields) {
             if field.source == SOURCE_COMPUTED && is_free(&record.field(field.name.clone())) {
-                take_out(tx, &record, Some(&field.name))?;
-                Job::reseal(tx, tx.record_tag(&record)[0])?;
+                remove_without_digests(tx, &record, Some(&field.name))?;
+                Job::schedule_reseal(tx, tx.record_tag(&record)[0])?;
             }
         }
 
         for (path, text) in self.0.into_iter().filter(|(path, _)| is_free(path)) {
             let text = text
-                .checked()
+                .validated()
                 .map_err(|error| Refusal::bad_value(&path.text(), &error))?;
-            record::write(tx, &path, text, SOURCE_COMPUTED)?;
+            record::write_field(tx, &path, text, SOURCE_COMPUTED)?;
         }
         Ok(())
     }

@@ -12,14 +12,14 @@ use crate::{
         path::Selector,
     },
     peer::{
-        about,
         case::Case,
         relationship::{PeerRef, Relationship},
+        subject,
     },
     record,
     sharing::{
-        grant::{Ended, Grant, Terms},
-        revocation::take_back,
+        grant::{Ended, Grant, GrantTerms},
+        revocation::revoke,
     },
     step::{
         command::{Direction, Mode, NodeKind, RevokedGrant},
@@ -40,9 +40,9 @@ fn key(grant: &Grant) -> Key {
 }
 
 /// Suspends every grant of ours that has a `*` selector.
-pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
-    for mut grant in Grant::all_open(tx)? {
-        let indexes = grant.live_selectors();
+pub(crate) fn suspend_column_grants(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
+    for mut grant in Grant::load_all_open(tx)? {
+        let indexes = grant.live_indexes();
         let selectors = grant.selectors_at(&indexes);
         let has_column = selectors
             .iter()
@@ -52,34 +52,37 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
         }
 
         let relationship = Relationship::load(tx, grant.relationship)?;
-        take_back(tx, &relationship, &mut grant, &indexes)?;
+        revoke(tx, &relationship, &mut grant, &indexes)?;
         tx.put(&key(&grant), &SuspendedRow(selectors));
-        if kind == NodeKind::Vendor && relationship.can_be_dialled() {
-            tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
+        if kind == NodeKind::Company && relationship.can_be_dialled() {
+            tx.put(
+                &Key::peer_to_dial(relationship.id),
+                &PeerRef(relationship.id),
+            );
         }
     }
     Ok(())
 }
 
 /// Whether any grant to this peer is suspended.
-pub(crate) fn any(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+pub(crate) fn has_any(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     tx.has_any(&Key::all_suspended(peer))
 }
 
 /// Whether a grant is suspended and has not expired.
-pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
+pub(crate) fn is_suspended(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     let in_time = grant.not_after.is_none_or(|end| tx.wall() < end);
     Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
 }
 
 /// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and
 /// named fields that this peer may no longer get.
-pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Terms>> {
+pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<GrantTerms>> {
     let mut resumable = Vec::new();
     for (key, SuspendedRow(selectors)) in tx.scan_all::<SuspendedRow>(&Key::all_suspended(peer))? {
         let grant = Grant::find(tx, peer, GrantId::from_bytes(key.second_id()))?;
         let grant = grant.ok_or_else(|| StoreFault::damaged("a suspended grant is missing"))?;
-        let is_resumable = is(tx, &grant)?;
+        let is_resumable = is_suspended(tx, &grant)?;
         tx.delete(&key);
         let mut lent = Vec::with_capacity(selectors.len());
         for selector in selectors {
@@ -89,7 +92,7 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<T
         }
 
         if is_resumable && !lent.is_empty() {
-            resumable.push(Terms {
+            resumable.push(GrantTerms {
                 selectors: lent,
                 purpose: grant.purpose.clone(),
                 mode: grant.mode,
@@ -112,12 +115,12 @@ fn is_still_lendable(tx: &Tx<'_>, peer: RelationshipId, selector: &Selector) -> 
     let Selector::Field(path) = selector else {
         return Ok(true);
     };
-    Ok(record::present(tx, path)?.is_some()
-        && about::whose(tx, &path.record)?.goes_to(peer, selector))
+    Ok(record::current_value(tx, path)?.is_some()
+        && subject::load_subject(tx, &path.record)?.may_go_to(peer, selector))
 }
 
 /// Revokes the `is_revoked` selectors of a suspended grant for good.
-pub(crate) fn end(
+pub(crate) fn revoke_for_good(
     tx: &mut Tx<'_>,
     grant: &Grant,
     is_revoked: impl Fn(&Selector) -> bool,
@@ -149,6 +152,6 @@ pub(crate) fn end(
 }
 
 /// Deletes all suspensions of grants to this peer.
-pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+pub(crate) fn delete_all(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     tx.delete_all(&Key::all_suspended(peer))
 }

@@ -16,7 +16,7 @@ use crate::{
 
 /// The sweeps of one relationship that have been made.
 #[derive(Debug, Default, Serialize, Deserialize)]
-struct Sweeps {
+struct SweepsRow {
     /// Newest first.
     ours: Vec<Sweep>,
     /// Those of the peer that must not act any more, oldest first.
@@ -30,21 +30,21 @@ struct Sweeps {
     applied: Option<Sweep>,
 }
 
-impl Coded for Sweeps {}
+impl Coded for SweepsRow {}
 
-impl Sweeps {
-    fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
+impl SweepsRow {
+    fn load_or_default(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::sweeps(peer))?.unwrap_or_default())
     }
 }
 
 /// Makes a sweep of ours, and remembers it for the entries that follow.
-pub(crate) fn make(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Sweep> {
+pub(crate) fn create(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Sweep> {
     let sweep = Sweep {
         id: tx.random_bytes(),
         at: tx.wall(),
     };
-    let mut row = Sweeps::of(tx, peer)?;
+    let mut row = SweepsRow::load_or_default(tx, peer)?;
     row.ours.insert(0, sweep);
     row.ours.truncate(SWEEPS_NAMED_MAX);
     row.received = None;
@@ -59,7 +59,7 @@ pub(crate) fn note_receipt(
     log: LogId,
     sweep: Sweep,
 ) -> StoreResult<()> {
-    let mut row = Sweeps::of(tx, peer)?;
+    let mut row = SweepsRow::load_or_default(tx, peer)?;
     if row.received.is_none() && row.ours.first() == Some(&sweep) {
         row.received = Some((log, sweep.at));
         tx.put(&Key::sweeps(peer), &row);
@@ -69,20 +69,20 @@ pub(crate) fn note_receipt(
 
 /// When our newest sweep was made, if its receipt came while we wrote this log. A receipt from
 /// before a restore proves nothing about the grants that the backup lacks.
-pub(crate) fn received(
+pub(crate) fn confirmed_sweep_time(
     tx: &Tx<'_>,
     peer: RelationshipId,
     log: LogId,
 ) -> StoreResult<Option<Timestamp>> {
-    let received = Sweeps::of(tx, peer)?.received;
+    let received = SweepsRow::load_or_default(tx, peer)?.received;
     Ok(received
         .filter(|(receipt_log, _)| *receipt_log == log)
         .map(|(_, at)| at))
 }
 
 /// Our last sweeps, as the extra of an entry that makes or lists grants.
-pub(crate) fn spent(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<SpentSweeps>> {
-    let ours = Sweeps::of(tx, peer)?.ours;
+pub(crate) fn spent_extra(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<SpentSweeps>> {
+    let ours = SweepsRow::load_or_default(tx, peer)?.ours;
     Ok(if ours.is_empty() {
         None
     } else {
@@ -94,7 +94,7 @@ pub(crate) fn spent(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Spe
 /// their way.
 pub(crate) fn note_applied(tx: &mut Tx<'_>, peer: RelationshipId, sweep: Sweep) -> StoreResult<()> {
     let at = sweep.at.min(tx.wall());
-    let mut row = Sweeps::of(tx, peer)?;
+    let mut row = SweepsRow::load_or_default(tx, peer)?;
     if row.applied.is_none_or(|applied| applied.at < at) {
         row.applied = Some(Sweep { at, ..sweep });
         tx.put(&Key::sweeps(peer), &row);
@@ -111,7 +111,7 @@ pub(crate) fn overtaken_at(
     granted_at: Timestamp,
     named: &[Sweep],
 ) -> StoreResult<Option<Timestamp>> {
-    let Some(applied) = Sweeps::of(tx, peer)?.applied else {
+    let Some(applied) = SweepsRow::load_or_default(tx, peer)?.applied else {
         return Ok(None);
     };
     let is_named = named.iter().any(|sweep| sweep.id == applied.id);
@@ -124,12 +124,16 @@ pub(crate) fn overtaken_at(
 
 /// Notes that these sweeps of a peer must not act any more. Returns whether any of them still
 /// could.
-pub(crate) fn spend(tx: &mut Tx<'_>, peer: RelationshipId, sweeps: &[Sweep]) -> StoreResult<bool> {
+pub(crate) fn mark_spent(
+    tx: &mut Tx<'_>,
+    peer: RelationshipId,
+    sweeps: &[Sweep],
+) -> StoreResult<bool> {
     if sweeps.is_empty() {
         return Ok(false);
     }
 
-    let mut row = Sweeps::of(tx, peer)?;
+    let mut row = SweepsRow::load_or_default(tx, peer)?;
     let count_before = row.theirs.len();
     for sweep in sweeps {
         if sweep.at > row.forgotten_through && row.theirs.iter().all(|other| other.id != sweep.id) {

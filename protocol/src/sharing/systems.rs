@@ -16,16 +16,16 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
+    peer::{case::Case, log, relationship::Relationship, subject, unreviewed::Unreviewed},
     sharing::{
         api_keys::{self, ApiKey, KeyId, Scope, SecretHash},
-        feed::{self, Cursor, Head, Listed},
+        feed::{self, Cursor, FeedEntry, FeedHead},
         grant::Grant,
     },
     step::{
-        command::Purge,
+        command::PurgeState,
         job::Job,
-        shared::{self, Sort},
+        shared::{self, SharedKind},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -58,7 +58,7 @@ pub struct System {
     /// Where it is notified of changes, if anywhere.
     pub webhook: Option<Webhook>,
     /// The position up to which its copy is equal to what is lent, apart from `except`.
-    done: u64,
+    confirmed_through: u64,
     /// People before that position whose copies it could not bring up to date.
     pub except: Vec<RelationshipId>,
     /// Oldest first. While there are none, the row stays one that an older release reads.
@@ -83,7 +83,7 @@ impl fmt::Debug for FormerSecret {
 
 /// All that it takes to notify a system.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Bell {
+pub struct WebhookTarget {
     /// The system's name.
     pub system: String,
     /// Its webhook, with the current secret.
@@ -91,7 +91,7 @@ pub struct Bell {
     former_secrets: Vec<FormerSecret>,
 }
 
-impl Bell {
+impl WebhookTarget {
     /// The secrets that sign a notification at this time, the newest first.
     pub fn secrets(&self, now: Timestamp) -> impl Iterator<Item = &str> {
         let former = self
@@ -136,8 +136,8 @@ impl fmt::Debug for Webhook {
 
 impl System {
     /// Loads all systems, sorted by name.
-    pub fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        let mut systems = tx.rows::<Self>(&Key::table(Table::Systems))?;
+    pub fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        let mut systems = tx.scan_values::<Self>(&Key::table(Table::Systems))?;
         systems.sort_by(|a, b| a.name.cmp(&b.name));
         Ok(systems)
     }
@@ -146,25 +146,25 @@ impl System {
     ///
     /// # Errors
     /// [`Refusal::NoSystem`].
-    pub fn named(tx: &Tx<'_>, name: &str) -> StepResult<Self> {
+    pub fn load(tx: &Tx<'_>, name: &str) -> StepResult<Self> {
         Ok(tx.get(&key(tx, name))?.ok_or_else(|| Refusal::NoSystem {
             name: name.to_owned(),
         })?)
     }
 
     /// Whether it has confirmed this customer's present row of the feed.
-    pub fn has_followed(&self, tx: &Tx<'_>, person: RelationshipId) -> StoreResult<bool> {
+    pub fn has_confirmed(&self, tx: &Tx<'_>, person: RelationshipId) -> StoreResult<bool> {
         let position = tx
-            .get::<Listed>(&Key::listed(person))?
+            .get::<FeedEntry>(&Key::feed_position_of(person))?
             .map_or(0, |listed| listed.position);
-        Ok(position <= self.done && !self.except.contains(&person))
+        Ok(position <= self.confirmed_through && !self.except.contains(&person))
     }
 
     /// Refuses unless this is a company's home that can have one more. Two shards may still add the
     /// last one at once.
-    pub(super) fn confirm_room(tx: &Tx<'_>) -> StepResult<()> {
-        about::require_company(tx)?;
-        if Self::all(tx)?.len() >= SYSTEMS_MAX {
+    pub(super) fn require_capacity(tx: &Tx<'_>) -> StepResult<()> {
+        subject::require_company(tx)?;
+        if Self::load_all(tx)?.len() >= SYSTEMS_MAX {
             return Err(Refusal::TooManySystems {
                 most: SYSTEMS_MAX as u64,
             }
@@ -173,8 +173,8 @@ impl System {
         Ok(())
     }
 
-    fn bell(self) -> Option<Bell> {
-        Some(Bell {
+    fn into_webhook_target(self) -> Option<WebhookTarget> {
+        Some(WebhookTarget {
             system: self.name,
             webhook: self.webhook?,
             former_secrets: self.former_secrets,
@@ -186,8 +186,8 @@ impl System {
     }
 
     /// Resets all that it confirmed.
-    pub(crate) fn begin_again(mut self, tx: &mut Tx<'_>) {
-        self.done = 0;
+    pub(crate) fn reset_progress(mut self, tx: &mut Tx<'_>) {
+        self.confirmed_through = 0;
         self.except = Vec::new();
         self.save(tx);
     }
@@ -199,11 +199,11 @@ fn key(tx: &Tx<'_>, name: &str) -> Key {
 
 /// All shards of a company have the same systems, each with its own progress. The mirror is an item
 /// of its own.
-pub(crate) const SHARED: Sort = Sort {
-    word: "system",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "system",
     rank: 10,
     ids: |tx| {
-        Ok(System::all(tx)?
+        Ok(System::load_all(tx)?
             .into_iter()
             .map(|system| system.name)
             .filter(|name| name != MIRROR)
@@ -213,7 +213,7 @@ pub(crate) const SHARED: Sort = Sort {
         let Some(mut system) = tx.get::<System>(&key(tx, name))? else {
             return Ok(None);
         };
-        system.done = 0;
+        system.confirmed_through = 0;
         system.except.clear();
         Ok(Some(system.encode()))
     },
@@ -226,7 +226,7 @@ fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let remote = bytes.map(shared::decode::<System>).transpose()?;
     match (local, remote) {
         (Some(local), Some(mut remote)) if local.since == remote.since => {
-            remote.done = local.done;
+            remote.confirmed_through = local.confirmed_through;
             remote.except = local.except;
             remote.save(tx);
         }
@@ -244,7 +244,7 @@ fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
 }
 
 /// Only the tasks of `mirror` add the mirror, confirm for it and remove it.
-fn not_the_mirror(name: &str) -> Result<(), Refusal> {
+fn reject_mirror(name: &str) -> Result<(), Refusal> {
     if name == MIRROR {
         Err(Refusal::SystemIsMirror {})
     } else {
@@ -254,33 +254,36 @@ fn not_the_mirror(name: &str) -> Result<(), Refusal> {
 
 /// A `Purged` entry that waits until all systems have dropped their copies.
 #[derive(Debug, Serialize, Deserialize)]
-struct HeldPurge {
+struct PendingPurge {
     body: Purged,
     since: Timestamp,
 }
 
-impl Coded for HeldPurge {}
+impl Coded for PendingPurge {}
 
 /// Confirms to a lender that copies were dropped: now if every system has dropped its own, and
 /// otherwise later. The step that dropped ours must have moved the lender in the feed.
 pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) -> StepResult<()> {
-    if have_followed(tx, &System::all(tx)?, peer.id)? {
-        return say(tx, peer, &body);
+    if have_all_confirmed(tx, &System::load_all(tx)?, peer.id)? {
+        return send_purged(tx, peer, &body);
     }
 
     let id = tx.random_bytes::<16>();
-    let pending = HeldPurge {
+    let pending = PendingPurge {
         body,
         since: tx.wall(),
     };
-    tx.put(&Key::held_purges_of(peer.id).and(&id), &pending);
+    tx.put(&Key::held_purges_of(peer.id).join(&id), &pending);
     Ok(())
 }
 
 /// The grants from which a customer has removed values that some system may still have.
-pub(crate) fn with_removals(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Vec<GrantId>> {
+pub(crate) fn grants_with_pending_removals(
+    tx: &Tx<'_>,
+    person: RelationshipId,
+) -> StoreResult<Vec<GrantId>> {
     let mut grants = Vec::new();
-    for pending in tx.rows::<HeldPurge>(&Key::held_purges_of(person))? {
+    for pending in tx.scan_values::<PendingPurge>(&Key::held_purges_of(person))? {
         if let Purged::Cells { grant, .. } = pending.body {
             grants.push(grant);
         }
@@ -290,19 +293,23 @@ pub(crate) fn with_removals(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<
 
 /// Whether every system has confirmed this customer's present row of the feed. It is never true
 /// while the systems wait for the review after a restore.
-fn have_followed(tx: &Tx<'_>, systems: &[System], person: RelationshipId) -> StoreResult<bool> {
-    if Unreviewed::of(tx)?.systems {
+fn have_all_confirmed(
+    tx: &Tx<'_>,
+    systems: &[System],
+    person: RelationshipId,
+) -> StoreResult<bool> {
+    if Unreviewed::load_or_default(tx)?.systems {
         return Ok(false);
     }
     for system in systems {
-        if !system.has_followed(tx, person)? {
+        if !system.has_confirmed(tx, person)? {
             return Ok(false);
         }
     }
     Ok(true)
 }
 
-fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
+fn send_purged(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
     if let Purged::Selectors { grant, .. } = body
         && let Some(mut grant) = Grant::find(tx, peer.id, *grant)?
     {
@@ -313,23 +320,23 @@ fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
 
 /// Records on the holder's side that a grant's purge is complete.
 pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
-    grant.purge = Purge::Confirmed;
+    grant.purge = PurgeState::Confirmed;
     grant.purged_at = Some(tx.wall());
     grant.save(tx);
 }
 
 /// Starts or restarts the one job that sends the confirmations that no longer have to wait.
-pub(crate) fn plan_release(tx: &mut Tx<'_>) -> StoreResult<()> {
+pub(crate) fn schedule_release(tx: &mut Tx<'_>) -> StoreResult<()> {
     if tx.has_any(&Key::table(Table::HeldPurges))? {
         let key = Key::job([1; 16]);
         let job = match tx.get(&key)? {
             // It finishes its round first, so that frequent confirmations can't keep it from the
             // last rows.
-            Some(Job::Release { after, .. }) => Job::Release {
+            Some(Job::ReleaseConfirmations { after, .. }) => Job::ReleaseConfirmations {
                 again: after.is_some(),
                 after,
             },
-            _ => Job::Release {
+            _ => Job::ReleaseConfirmations {
                 after: None,
                 again: false,
             },
@@ -340,21 +347,21 @@ pub(crate) fn plan_release(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// Runs one step of the job that [`plan_release`] starts. Returns the cursor for the next one.
-pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Option<Vec<u8>>> {
-    let systems = System::all(tx)?;
+/// Runs one step of the job that [`schedule_release`] starts. Returns the cursor for the next one.
+pub(crate) fn release_step(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Option<Vec<u8>>> {
+    let systems = System::load_all(tx)?;
     let after = after.map(Key::from_stored);
-    let rows = tx.scan::<HeldPurge>(
+    let rows = tx.scan::<PendingPurge>(
         &Key::table(Table::HeldPurges),
         after.as_ref(),
         RELEASED_AT_ONCE,
     )?;
     for (key, pending) in &rows {
         let person = key.relationship_id();
-        if have_followed(tx, &systems, person)? {
+        if have_all_confirmed(tx, &systems, person)? {
             tx.delete(key);
             if let Some(peer) = Relationship::find(tx, person)? {
-                say(tx, &peer, &pending.body)?;
+                send_purged(tx, &peer, &pending.body)?;
             }
         }
     }
@@ -380,8 +387,8 @@ impl Task for AddSystem {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        not_the_mirror(&self.name)?;
-        System::confirm_room(tx)?;
+        reject_mirror(&self.name)?;
+        System::require_capacity(tx)?;
         let name = &self.name;
         let is_plain = name
             .bytes()
@@ -400,21 +407,21 @@ impl Task for AddSystem {
             return Err(Refusal::SystemNameTaken { name: self.name }.into());
         }
 
-        SHARED.changed(tx, name);
-        self.add(tx);
+        SHARED.note_changed(tx, name);
+        self.insert(tx);
         Ok(())
     }
 }
 
 impl AddSystem {
     /// Stores the system without any checks.
-    pub(super) fn add(self, tx: &mut Tx<'_>) {
+    pub(super) fn insert(self, tx: &mut Tx<'_>) {
         let system = System {
             name: self.name,
             since: tx.wall(),
             answers_rights: self.answers_rights,
             webhook: self.webhook,
-            done: 0,
+            confirmed_through: 0,
             except: Vec::new(),
             former_secrets: Vec::new(),
         };
@@ -431,7 +438,7 @@ pub(crate) fn shred_parts(
     for (key, _) in tx.scan_raw(prefix, None, usize::MAX)? {
         if should_shred(&key) {
             tx.delete(&key);
-            Job::reseal(tx, key.bucket())?;
+            Job::schedule_reseal(tx, key.bucket())?;
         }
     }
     Ok(())
@@ -447,8 +454,8 @@ impl Task for RemoveSystem {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        not_the_mirror(&self.0)?;
-        SHARED.changed(tx, &self.0);
+        reject_mirror(&self.0)?;
+        SHARED.note_changed(tx, &self.0);
         self.remove(tx)
     }
 }
@@ -456,21 +463,21 @@ impl Task for RemoveSystem {
 impl RemoveSystem {
     /// Removes the system, even if it is the mirror, without notifying other shards.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        System::named(tx, &self.0)?;
+        System::load(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
         let tag = tx.petname_tag(&self.0);
         shred_parts(tx, &Key::table(Table::SystemParts), |row| {
             row.third_id() == tag
         })?;
-        api_keys::remove_of(tx, &self.0)?;
-        Ok(plan_release(tx)?)
+        api_keys::remove_keys_of_system(tx, &self.0)?;
+        Ok(schedule_release(tx)?)
     }
 }
 
 /// Confirms that a system's copy is equal to what is lent, for everybody up to the cursor but
 /// `except`. A cursor that is earlier than the last one does not undo any progress.
 #[derive(Debug)]
-pub struct Done {
+pub struct ConfirmProgress {
     /// The system's name.
     pub system: String,
     /// The position in the feed that it has reached.
@@ -479,21 +486,21 @@ pub struct Done {
     pub except: Vec<RelationshipId>,
 }
 
-impl Task for Done {
+impl Task for ConfirmProgress {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        not_the_mirror(&self.system)?;
+        reject_mirror(&self.system)?;
         self.confirm(tx)
     }
 }
 
-impl Done {
+impl ConfirmProgress {
     /// Stores the progress, even for the mirror, and releases the purges that waited for it.
     pub(super) fn confirm(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let before = System::named(tx, &self.system)?;
-        if !Head::of(tx)?.knows(self.cursor) {
+        let before = System::load(tx, &self.system)?;
+        if !FeedHead::load_for_company(tx)?.has_issued(self.cursor) {
             return Err(Refusal::OldCursor {}.into());
         }
         if self.except.len() > EXCEPTIONS_MAX {
@@ -501,7 +508,7 @@ impl Done {
         }
 
         let updated = System {
-            done: before.done.max(self.cursor.position),
+            confirmed_through: before.confirmed_through.max(self.cursor.position),
             except: self.except,
             ..before.clone()
         };
@@ -509,11 +516,11 @@ impl Done {
             updated.save(tx);
             // While another system is further behind, moving on frees nothing, and all that waits
             // need not be read.
-            let is_ahead = System::all(tx)?
-                .iter()
-                .any(|other| other.name != updated.name && other.done <= before.done);
+            let is_ahead = System::load_all(tx)?.iter().any(|other| {
+                other.name != updated.name && other.confirmed_through <= before.confirmed_through
+            });
             if !is_ahead || updated.except != before.except {
-                plan_release(tx)?;
+                schedule_release(tx)?;
             }
         }
         Ok(())
@@ -522,14 +529,14 @@ impl Done {
 
 /// Resets all that a system confirmed, because its copy went back in time.
 #[derive(Debug)]
-pub struct BeginAgain(pub String);
+pub struct ResetProgress(pub String);
 
-impl Task for BeginAgain {
+impl Task for ResetProgress {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        System::named(tx, &self.0)?.begin_again(tx);
+        System::load(tx, &self.0)?.reset_progress(tx);
         Ok(())
     }
 }
@@ -555,9 +562,9 @@ impl Task for ListSystems {
     type Output = Vec<SystemView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<SystemView>> {
-        let head = Head::of(tx)?;
+        let head = FeedHead::load_for_company(tx)?;
         let mut views = Vec::new();
-        for system in System::all(tx)? {
+        for system in System::load_all(tx)? {
             views.push(SystemView::load(tx, &head, system)?);
         }
         Ok(views)
@@ -565,27 +572,29 @@ impl Task for ListSystems {
 }
 
 impl SystemView {
-    fn load(tx: &Tx<'_>, head: &Head, system: System) -> StoreResult<Self> {
+    fn load(tx: &Tx<'_>, head: &FeedHead, system: System) -> StoreResult<Self> {
         const COUNTED_MAX: usize = 100_000;
 
         // Exceptions behind the cursor are counted with everybody else there.
         let mut waiting = Vec::new();
         for person in &system.except {
-            if let Some(listed) = tx.get::<Listed>(&Key::listed(*person))?
-                && listed.position <= system.done
+            if let Some(listed) = tx.get::<FeedEntry>(&Key::feed_position_of(*person))?
+                && listed.position <= system.confirmed_through
             {
                 waiting.push(listed);
             }
         }
-        let behind = (feed::count_after(tx, system.done, COUNTED_MAX)? + waiting.len()) as u64;
+        let behind =
+            (feed::count_after(tx, system.confirmed_through, COUNTED_MAX)? + waiting.len()) as u64;
 
-        if let Some((_, next_person)) = feed::after(tx, system.done, 1)?.first() {
-            waiting.extend(tx.get::<Listed>(&Key::listed(*next_person))?);
+        if let Some((_, next_person)) = feed::people_after(tx, system.confirmed_through, 1)?.first()
+        {
+            waiting.extend(tx.get::<FeedEntry>(&Key::feed_position_of(*next_person))?);
         }
         let oldest = waiting.iter().map(|listed| listed.at).min();
 
         Ok(Self {
-            cursor: head.at(system.done),
+            cursor: head.cursor_at(system.confirmed_through),
             behind,
             oldest,
             system,
@@ -595,13 +604,13 @@ impl SystemView {
 
 /// Lists the people whose purge is not confirmed yet, each with the time since when.
 #[derive(Debug)]
-pub struct WaitingPurges;
+pub struct ListPendingPurges;
 
-impl Task for WaitingPurges {
+impl Task for ListPendingPurges {
     type Output = Vec<(RelationshipId, Timestamp)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let rows = tx.scan_all::<HeldPurge>(&Key::table(Table::HeldPurges))?;
+        let rows = tx.scan_all::<PendingPurge>(&Key::table(Table::HeldPurges))?;
         let mut people: Vec<(RelationshipId, Timestamp)> = rows
             .iter()
             .map(|(key, pending)| (key.first_id().into(), pending.since))
@@ -643,7 +652,7 @@ impl Task for AddKey {
             Some(MIRROR) => return Err(Refusal::SystemIsMirror {}.into()),
             Some(system) => {
                 // This refuses if there is no such system.
-                System::named(tx, system)?;
+                System::load(tx, system)?;
             }
             None => {}
         }
@@ -656,7 +665,7 @@ impl Task for AddKey {
             until,
             last_use: None,
         }
-        .add(tx, hash)
+        .insert(tx, hash)
     }
 }
 
@@ -666,39 +675,41 @@ impl Task for AddKey {
 /// It is refused until a restored company has reviewed its systems, since one may have been removed
 /// after the backup.
 #[derive(Debug)]
-pub struct Bells;
+pub struct ListDueWebhooks;
 
-impl Task for Bells {
-    type Output = (Cursor, Vec<Bell>);
+impl Task for ListDueWebhooks {
+    type Output = (Cursor, Vec<WebhookTarget>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        if Unreviewed::of(tx)?.systems {
+        if Unreviewed::load_or_default(tx)?.systems {
             return Err(Refusal::SystemsUnreviewed {}.into());
         }
         let mut behind = Vec::new();
-        for system in System::all(tx)? {
-            if system.webhook.is_some() && !feed::after(tx, system.done, 1)?.is_empty() {
-                behind.extend(system.bell());
+        for system in System::load_all(tx)? {
+            if system.webhook.is_some()
+                && !feed::people_after(tx, system.confirmed_through, 1)?.is_empty()
+            {
+                behind.extend(system.into_webhook_target());
             }
         }
-        Ok((Head::of(tx)?.last, behind))
+        Ok((FeedHead::load_for_company(tx)?.last, behind))
     }
 }
 
 /// Returns the webhooks of the systems that have a key with the scope `offers`, and so are notified
 /// of new wishes.
 #[derive(Debug)]
-pub struct WishBells;
+pub struct ListWishWebhooks;
 
-impl Task for WishBells {
-    type Output = Vec<Bell>;
+impl Task for ListWishWebhooks {
+    type Output = Vec<WebhookTarget>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Bell>> {
-        let selling = api_keys::systems_with(tx, &Scope::Offers)?;
-        let systems = System::all(tx)?
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<WebhookTarget>> {
+        let selling = api_keys::systems_with_scope(tx, &Scope::Offers)?;
+        let systems = System::load_all(tx)?
             .into_iter()
             .filter(|system| selling.contains(&system.name));
-        Ok(systems.filter_map(System::bell).collect())
+        Ok(systems.filter_map(System::into_webhook_target).collect())
     }
 }
 
@@ -725,7 +736,7 @@ impl fmt::Debug for ChangeWebhook {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SecretChange {
     /// The existing secret stays.
-    Kept,
+    Unchanged,
     /// The system had no webhook, and got its first secret.
     First,
     /// The former one signs too until then.
@@ -736,8 +747,8 @@ impl Task for ChangeWebhook {
     type Output = SecretChange;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<SecretChange> {
-        not_the_mirror(&self.system)?;
-        let mut system = System::named(tx, &self.system)?;
+        reject_mirror(&self.system)?;
+        let mut system = System::load(tx, &self.system)?;
         let now = tx.wall();
         let former = &mut system.former_secrets;
         former.retain(|former| now < former.until);
@@ -754,11 +765,11 @@ impl Task for ChangeWebhook {
                 former.drain(..former.len().saturating_sub(FORMER_SECRETS_MAX));
                 (self.secret, SecretChange::Replaced(until))
             }
-            Some(Webhook { secret, .. }) => (secret, SecretChange::Kept),
+            Some(Webhook { secret, .. }) => (secret, SecretChange::Unchanged),
         };
         system.webhook = Some(Webhook { url, secret });
         system.save(tx);
-        SHARED.changed(tx, &system.name);
+        SHARED.note_changed(tx, &system.name);
         Ok(change)
     }
 }
@@ -771,7 +782,7 @@ impl Task for EndWebhook {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for mut system in System::all(tx)? {
+        for mut system in System::load_all(tx)? {
             if system
                 .webhook
                 .take_if(|webhook| webhook.id() == self.0)
@@ -779,7 +790,7 @@ impl Task for EndWebhook {
             {
                 system.former_secrets.clear();
                 system.save(tx);
-                SHARED.changed(tx, &system.name);
+                SHARED.note_changed(tx, &system.name);
             }
         }
         Ok(())
@@ -805,7 +816,7 @@ mod tests {
                     answers_rights: false,
                     webhook,
                 }
-                .add(tx);
+                .insert(tx);
 
                 for secret in ["b", "c"] {
                     tx.now.wall = tx.wall().after(SECRET_OVERLAP / 2);
@@ -821,7 +832,10 @@ mod tests {
                     .unwrap();
                 }
 
-                let bell = System::named(tx, "crm").unwrap().bell().unwrap();
+                let bell = System::load(tx, "crm")
+                    .unwrap()
+                    .into_webhook_target()
+                    .unwrap();
                 let signing = |halves: u32| {
                     String::from_iter(bell.secrets(tx.wall().after(SECRET_OVERLAP / 2 * halves)))
                 };

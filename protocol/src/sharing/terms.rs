@@ -5,51 +5,51 @@
 //! repairs a restored side. Once a text is accepted, grants name the agreement's hash, and every
 //! value is bound to it.
 
-mod awaited;
 pub mod choice;
 mod negotiation;
+mod pending_index;
 pub(crate) mod promised;
 pub mod receipt;
 mod tasks;
 
 pub use negotiation::{
-    DomainSignature, Negotiation, Parties, Party, SIGNED_AS, State, Step, Verb, text_hash,
+    DomainSignature, Negotiation, NegotiationState, Parties, Party, SIGNED_AS, SignedStep, Verb,
+    text_hash,
 };
 use serde::{Deserialize, Serialize};
-pub use tasks::{List, Propose, Reply, Response, Show, View};
+pub use tasks::{ListProposals, ProposalView, Propose, Reply, Response, ShowProposal};
 
-pub use crate::sharing::clauses::{self, Text, sets};
+pub use crate::sharing::clauses::{self, TermsText, sets};
 use crate::{
     model::{
         codec::Coded,
         id::{AskId, RelationshipId, id},
-        limits::PROOF_KEPT,
+        limits::PROOF_RETENTION,
         refusal::Refusal,
         time::Timestamp,
     },
     peer::{
-        about,
-        capabilities::unless_too_old,
-        case::{Case, Shelf},
+        capabilities::ignore_peer_too_old,
+        case::{Case, CaseTable},
         domain,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
-        watch_event,
+        subject, watch_event,
     },
-    sharing::{ask::Ask, clauses::fits, grant::Grant},
+    sharing::{ask::Ask, clauses::is_within_limits, grant::Grant},
     step::{
         command::{NodeKind, PeerState},
         store::StoreResult,
         tx::{StepResult, Tx},
     },
-    wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::Open},
+    wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::OpenCase},
 };
 
 /// The most proposals that one relationship stores, signed ones included.
-pub const KEPT_MAX: usize = 128;
+pub const PROPOSALS_MAX: usize = 128;
 /// The command that lists proposals, which refusals mention.
-const VERB: &str = "terms";
+const LIST_COMMAND: &str = "terms";
 
 id!(
     /// The id of a proposal. It is the salt of the first text, so the signatures cover it.
@@ -61,7 +61,7 @@ id!(
 impl AgreementId {
     /// The id of the agreement with this hash.
     #[must_use]
-    pub fn of(hash: &Hash) -> Self {
+    pub fn from_hash(hash: &Hash) -> Self {
         Self(*hash.first_chunk().expect("a hash has 32 bytes"))
     }
 }
@@ -72,7 +72,7 @@ pub struct Proposal {
     relationship: RelationshipId,
     /// The id that people see. It differs from the negotiation's only if the peer chose one that
     /// was already in use here.
-    pub shown: ProposalId,
+    pub shown_id: ProposalId,
     /// Whether our side is the person.
     pub is_ours: bool,
     /// The negotiation so far, with its signatures.
@@ -80,30 +80,34 @@ pub struct Proposal {
     /// The agreement's hash, once the proposal is accepted.
     pub agreement: Option<Hash>,
     /// The earliest time at which it can be deleted.
-    kept_until: Timestamp,
+    retained_until: Timestamp,
 }
 
 impl Coded for Proposal {}
 
 impl Proposal {
     /// Creates and stores the row of a new negotiation.
-    fn start(tx: &mut Tx<'_>, peer: &Relationship, body: Negotiation) -> StoreResult<Self> {
-        let is_ours = !about::is_companys(tx)?;
-        let retained_until = tx.wall().after(PROOF_KEPT);
+    fn create(tx: &mut Tx<'_>, peer: &Relationship, body: Negotiation) -> StoreResult<Self> {
+        let is_ours = !subject::is_company(tx)?;
+        let retained_until = tx.wall().after(PROOF_RETENTION);
         let mut proposal = Self {
             relationship: peer.id,
-            shown: body.id(),
+            shown_id: body.id(),
             is_ours,
             body,
             agreement: None,
-            kept_until: retained_until,
+            retained_until,
         };
-        proposal.begin(tx)?;
+        proposal.insert(tx)?;
         Ok(proposal)
     }
 
-    fn agreed(tx: &Tx<'_>, peer: RelationshipId, hash: Hash) -> StoreResult<Option<Self>> {
-        Ok(Self::with(tx, peer)?
+    fn find_by_agreement(
+        tx: &Tx<'_>,
+        peer: RelationshipId,
+        hash: Hash,
+    ) -> StoreResult<Option<Self>> {
+        Ok(Self::load_all_with(tx, peer)?
             .into_iter()
             .find(|proposal| proposal.agreement == Some(hash)))
     }
@@ -120,8 +124,8 @@ impl Proposal {
     }
 
     /// Signs a step of ours and sends it.
-    fn take(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> StepResult<()> {
-        let parties = Parties::of(peer, self.is_ours);
+    fn take_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> StepResult<()> {
+        let parties = Parties::new(peer, self.is_ours);
         let statement = self.body.sign(&parties, verb, tx.wall(), |bytes| {
             peer.sign(tx, SIGNED_AS, bytes)
         });
@@ -142,20 +146,20 @@ impl Proposal {
 
     /// Stores it after a new step, with the agreement's hash and the index brought up to date.
     fn save_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-        self.agreement = self.body.agreement(&Parties::of(peer, self.is_ours));
-        self.kept_until = tx.wall().after(PROOF_KEPT);
+        self.agreement = self.body.agreement(&Parties::new(peer, self.is_ours));
+        self.retained_until = tx.wall().after(PROOF_RETENTION);
         self.save(tx);
-        awaited::note(tx, self)
+        pending_index::update(tx, self)
     }
 
     /// Signs it if it waits for our company, which has accepted its text in advance.
     fn sign_if_accepted(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         if !self.is_ours
             && self.is_our_turn()
-            && peer.gets_values()
+            && peer.may_receive_values()
             && self.is_accepted_in_advance(tx)?
         {
-            unless_too_old(self.take(tx, peer, Verb::Accept))?;
+            ignore_peer_too_old(self.take_step(tx, peer, Verb::Accept))?;
         }
         Ok(())
     }
@@ -163,7 +167,7 @@ impl Proposal {
     /// Whether the company has accepted the text in advance: as one of its accepted sets, as the
     /// terms of its own open ask, or in an offer that they chose.
     fn is_accepted_in_advance(&self, tx: &Tx<'_>) -> StoreResult<bool> {
-        let mut texts: Vec<_> = sets::accepted(tx)?
+        let mut texts: Vec<_> = sets::load_accepted(tx)?
             .into_iter()
             .map(|set| set.clauses)
             .collect();
@@ -175,7 +179,7 @@ impl Proposal {
         {
             texts.push(terms.clauses);
         }
-        texts.extend(promised::to(tx, self.relationship)?);
+        texts.extend(promised::load(tx, self.relationship)?);
 
         Ok(texts
             .iter()
@@ -185,10 +189,10 @@ impl Proposal {
 
 /// Checks that we are a person and the peer is a company.
 fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    if about::is_companys(tx)? {
+    if subject::is_company(tx)? {
         return Err(Refusal::OnlyPeoplePropose {}.into());
     }
-    if peer.their_profile.kind != NodeKind::Vendor {
+    if peer.their_profile.kind != NodeKind::Company {
         return Err(Refusal::NotACompany {
             peer: peer.petname.clone(),
         }
@@ -198,9 +202,9 @@ fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> StepResult<()> {
 }
 
 /// Finds a peer by name, and refuses unless we may sign with it now.
-fn signer(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
-    let peer = Relationship::paired(tx, name)?;
-    if peer.gets_values() {
+fn find_signing_peer(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
+    let peer = Relationship::resolve_paired(tx, name)?;
+    if peer.may_receive_values() {
         Ok(peer)
     } else {
         Err(Refusal::PeerPaused { peer: peer.petname }.into())
@@ -215,9 +219,9 @@ fn propose(
     ask: Option<AskId>,
     until: Option<Timestamp>,
 ) -> StepResult<Proposal> {
-    let peer = signer(tx, peer)?;
+    let peer = find_signing_peer(tx, peer)?;
     check_parties(tx, &peer)?;
-    let proposals = Proposal::with(tx, peer.id)?;
+    let proposals = Proposal::load_all_with(tx, peer.id)?;
     let is_same = |Proposal { body, .. }: &&Proposal| {
         !body.next_verbs().is_empty()
             && (body.ask, body.until) == (ask, until)
@@ -227,17 +231,17 @@ fn propose(
         return Ok(open.clone());
     }
 
-    if proposals.len() >= KEPT_MAX {
+    if proposals.len() >= PROPOSALS_MAX {
         return Err(Refusal::TooManyCases {
             peer: peer.petname,
-            most: KEPT_MAX as u64,
-            verb: VERB.to_owned(),
+            most: PROPOSALS_MAX as u64,
+            verb: LIST_COMMAND.to_owned(),
         }
         .into());
     }
 
-    let first = sets::salted(tx, clauses);
-    if !fits(&first) {
+    let first = sets::with_random_salt(tx, clauses);
+    if !is_within_limits(&first) {
         return Err(Refusal::TermsTooLong {}.into());
     }
 
@@ -248,8 +252,8 @@ fn propose(
         until,
         steps: Vec::new(),
     };
-    let mut proposal = Proposal::start(tx, &peer, body)?;
-    proposal.take(tx, &peer, Verb::Proffer)?;
+    let mut proposal = Proposal::create(tx, &peer, body)?;
+    proposal.take_step(tx, &peer, Verb::Proffer)?;
     Ok(proposal)
 }
 
@@ -260,13 +264,13 @@ fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>>
         return Ok(None);
     }
 
-    let own_log = log::own(tx, peer)?;
-    let their_log = log::theirs(tx, peer)?;
+    let own_log = log::load_own(tx, peer)?;
+    let their_log = log::load_peer(tx, peer)?;
     // Few entries follow `Closed`. We do not trust the peer's date, which could get our proof
     // deleted early.
-    for sequence in (1..own_log.next).rev().take(256) {
-        if let Some(entry) =
-            log::kept(tx, peer, own_log.log, sequence)?.filter(|entry| entry.kind == Closed::KIND)
+    for sequence in (1..own_log.next_sequence).rev().take(256) {
+        if let Some(entry) = log::load_body(tx, peer, own_log.log, sequence)?
+            .filter(|entry| entry.kind == Closed::KIND)
         {
             return Ok(Some(entry.at));
         }
@@ -277,14 +281,14 @@ fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>>
 impl Case for Proposal {
     type Id = ProposalId;
     const TYPE: u16 = 6;
-    const OUTLIVES: bool = false;
+    const OUTLIVES_RELATIONSHIP: bool = false;
 
     fn key(&self) -> (RelationshipId, ProposalId) {
         (self.relationship, self.body.id())
     }
 
-    fn show_as(&mut self, id: ProposalId) {
-        self.shown = id;
+    fn set_shown_id(&mut self, id: ProposalId) {
+        self.shown_id = id;
     }
 
     fn is_ours(&self) -> bool {
@@ -300,19 +304,19 @@ impl Case for Proposal {
     fn not_found(id: &str) -> Refusal {
         Refusal::NoSuchCase {
             id: id.to_owned(),
-            verb: VERB.to_owned(),
+            verb: LIST_COMMAND.to_owned(),
         }
     }
 
-    fn due(&self) -> Option<Timestamp> {
-        Some(self.kept_until)
+    fn deadline(&self) -> Option<Timestamp> {
+        Some(self.retained_until)
     }
 
     /// Deletes it, unless the agreement or a grant under it is active or ended less than five years
     /// ago.
-    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let now = tx.wall();
-        let mut grants = Grant::with(tx, peer.id)?;
+        let mut grants = Grant::load_all_with(tx, peer.id)?;
         grants.retain(|grant| Some(grant.agreement) == self.agreement);
         let agreement_end = [self.body.until, closed_at(tx, peer)?]
             .into_iter()
@@ -321,8 +325,10 @@ impl Case for Proposal {
         let grant_ends = grants
             .iter()
             .map(|grant| grant.ended_at().map_or(now, |at| at.min(now)));
-        self.kept_until = grant_ends.fold(agreement_end, Ord::max).after(PROOF_KEPT);
-        if self.agreement.is_some() && self.kept_until > now {
+        self.retained_until = grant_ends
+            .fold(agreement_end, Ord::max)
+            .after(PROOF_RETENTION);
+        if self.agreement.is_some() && self.retained_until > now {
             self.save(tx);
             return Ok(());
         }
@@ -330,29 +336,34 @@ impl Case for Proposal {
         for grant in &grants {
             tx.delete(&receipt::key(grant));
         }
-        let row_key = Self::prefix(Shelf::Open)
-            .and(peer.id.as_bytes())
-            .and(self.body.id().as_bytes());
+        let row_key = Self::key_prefix(CaseTable::Open)
+            .join(peer.id.as_bytes())
+            .join(self.body.id().as_bytes());
         tx.delete(&row_key);
-        tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
-        tx.delete(&awaited::key(&self));
+        tx.delete(&Self::key_prefix(CaseTable::Ids).join(self.shown_id.as_bytes()));
+        tx.delete(&pending_index::key(&self));
         Ok(())
     }
 
-    fn state(&self) -> Vec<(u16, u32)> {
+    fn stated_state(&self) -> Vec<(u16, u32)> {
         vec![(
             0,
             u32::try_from(self.body.steps.len()).expect("at most four steps"),
         )]
     }
 
-    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
-        if theirs.is_none_or(|theirs| theirs.state < self.state()) {
+    fn reconcile(
+        self,
+        theirs: Option<&OpenCase>,
+        peer: &Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
+        if theirs.is_none_or(|theirs| theirs.state < self.stated_state()) {
             log::append(tx, peer, &self.body, None)?;
         }
-        for grant in Grant::open_with(tx, peer.id)? {
+        for grant in Grant::load_open_with(tx, peer.id)? {
             if Some(grant.agreement) == self.agreement {
-                receipt::sign(tx, peer, &grant)?;
+                receipt::send_signature(tx, peer, &grant)?;
             }
         }
         Ok(())
@@ -365,7 +376,7 @@ impl Case for Proposal {
 
 impl EntryHandler for Negotiation {
     type Row = Option<Proposal>;
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-terms-proposed", &["id"]),
         ("log-terms-countered", &["id"]),
         ("log-terms-accepted", &["id"]),
@@ -373,21 +384,21 @@ impl EntryHandler for Negotiation {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let known = Proposal::find(tx, peer.id, self.id())?;
         let is_continuation = match &known {
             Some(known) => {
                 self.steps.len() > known.body.steps.len()
                     && self.steps.starts_with(&known.body.steps)
             }
-            None => Proposal::with(tx, peer.id)?.len() < KEPT_MAX,
+            None => Proposal::load_all_with(tx, peer.id)?.len() < PROPOSALS_MAX,
         };
         if !is_continuation {
             return Ok(None);
         }
 
-        let we_are_the_person = !about::is_companys(tx)?;
-        let is_valid = self.verifies(&Parties::of(peer, we_are_the_person));
+        let we_are_the_person = !subject::is_company(tx)?;
+        let is_valid = self.is_valid(&Parties::new(peer, we_are_the_person));
         Ok(is_valid.then_some(known))
     }
 
@@ -400,24 +411,24 @@ impl EntryHandler for Negotiation {
         let body = entry.body().clone();
         let mut proposal = match known {
             Some(known) => Proposal { body, ..known },
-            None => Proposal::start(tx, peer, body)?,
+            None => Proposal::create(tx, peer, body)?,
         };
         proposal.save_step(tx, peer)?;
         proposal.sign_if_accepted(tx, peer)?;
         let event = match proposal.body.state() {
-            State::Proposed => "terms_proposed",
-            State::Countered => "terms_countered",
-            State::Accepted => "terms_accepted",
-            State::Declined => "terms_declined",
+            NegotiationState::Proposed => "terms_proposed",
+            NegotiationState::Countered => "terms_countered",
+            NegotiationState::Accepted => "terms_accepted",
+            NegotiationState::Declined => "terms_declined",
         };
-        watch_event::of_case(tx, peer, event, proposal.shown);
+        watch_event::emit_for_case(tx, peer, event, proposal.shown_id);
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let shown = names
-            .case::<Proposal>(self.id())?
-            .map_or(self.id(), |proposal| proposal.shown);
+            .find_case::<Proposal>(self.id())?
+            .map_or(self.id(), |proposal| proposal.shown_id);
         let line = match self.steps.last().map(|step| step.verb) {
             None | Some(Verb::Proffer) => LogLine::new("log-terms-proposed"),
             Some(Verb::Counter) => LogLine::new("log-terms-countered"),

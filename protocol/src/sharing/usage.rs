@@ -18,7 +18,7 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
-use self::totals::{Addition, Totals};
+use self::totals::{Totals, TotalsUpdate};
 use crate::{
     model::{
         codec::Coded,
@@ -29,13 +29,13 @@ use crate::{
     peer::{
         budget::{Budget, ROW_BYTES},
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
     },
     sharing::{
         downloads,
-        grant::{Grant, Kept},
+        grant::{Grant, SystemRetention},
         grant_history,
     },
     step::{
@@ -53,16 +53,16 @@ use crate::{
 
 /// A count that has not been reported yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Count {
+struct PendingCount {
     count: u64,
     from: Timestamp,
     to: Timestamp,
     reason: String,
 }
 
-impl Coded for Count {}
+impl Coded for PendingCount {}
 
-impl Count {
+impl PendingCount {
     fn zero(at: Timestamp, reason: &str) -> Self {
         Self {
             count: 0,
@@ -80,7 +80,7 @@ impl Count {
 
 /// One stored line of a report that we sent or received.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Report {
+struct ReportRow {
     at: Timestamp,
     direction: Direction,
     line: UseLine,
@@ -88,7 +88,7 @@ struct Report {
     passed_to: Option<String>,
 }
 
-impl Coded for Report {}
+impl Coded for ReportRow {}
 
 /// With this many counts in memory, they are written without further delay.
 const COUNTS_MAX: usize = 4_096;
@@ -121,11 +121,11 @@ fn is_download(key: &Key) -> bool {
 
 /// The grants that lines of reports name, each read once.
 #[derive(Default)]
-struct Grants(BTreeMap<(RelationshipId, GrantId), Option<Grant>>);
+struct GrantCache(BTreeMap<(RelationshipId, GrantId), Option<Grant>>);
 
-impl Grants {
+impl GrantCache {
     /// The grant of a line, if it exists and has the line's selector.
-    fn with_line(
+    fn grant_of_line(
         &mut self,
         tx: &Tx<'_>,
         peer: RelationshipId,
@@ -137,7 +137,7 @@ impl Grants {
         };
         Ok(grant
             .as_ref()
-            .filter(|grant| grant.lent(line.selector).is_some()))
+            .filter(|grant| grant.lent_at(line.selector).is_some()))
     }
 }
 
@@ -186,7 +186,7 @@ pub(crate) fn report_passed(
     };
     let mut lines = Vec::new();
     for &selector in indexes {
-        grant.note_passed(to, selector, at);
+        grant.mark_passed_on(to, selector, at);
         lines.push(use_line(grant, selector, 1, at));
     }
 
@@ -195,9 +195,9 @@ pub(crate) fn report_passed(
     grant.save(tx);
 
     let notes = (!reason.is_empty()).then(|| UseNotes(vec![note.clone(); indexes.len()]));
-    let extras = Extras::of(notes.as_ref()).with(&PassedTo(to.to_owned()));
+    let extras = Extras::from_option(notes.as_ref()).with(&PassedTo(to.to_owned()));
     let body = Used { lines };
-    let sequence = log::append_with(tx, peer, &body, &extras, None)?;
+    let sequence = log::append_with_extras(tx, peer, &body, &extras, None)?;
 
     let lines = body
         .lines
@@ -208,25 +208,36 @@ pub(crate) fn report_passed(
             destination: Destination::Recipient(to.to_owned()),
         })
         .collect();
-    let log = log::own(tx, peer)?.log;
-    Ok(keep(tx, peer, log, sequence, Direction::Held, at, lines)?)
+    let log = log::load_own(tx, peer)?.log;
+    Ok(store_report(
+        tx,
+        peer,
+        log,
+        sequence,
+        Direction::Held,
+        at,
+        lines,
+    )?)
 }
 
 /// The recipient to which values were passed, if this entry of a log reports that.
-pub(crate) fn passed_to(
+pub(crate) fn recipient_of_entry(
     tx: &Tx<'_>,
     peer: RelationshipId,
     log: LogId,
     sequence: u64,
 ) -> StoreResult<Option<String>> {
     Ok(tx
-        .get::<Report>(&Key::use_report(peer, log, sequence, 0))?
+        .get::<ReportRow>(&Key::use_report(peer, log, sequence, 0))?
         .and_then(|report| report.passed_to))
 }
 
 /// The selectors of ours that an entry of the peer reports as downloaded.
-pub(crate) fn downloaded_in(names: &Names<'_, '_>, wire: &WireBody) -> StoreResult<Vec<String>> {
-    let Ok((body, extras)) = Used::read(&wire.bytes) else {
+pub(crate) fn downloaded_selectors(
+    names: &LogContext<'_, '_>,
+    wire: &WireBody,
+) -> StoreResult<Vec<String>> {
+    let Ok((body, extras)) = Used::decode_body(&wire.bytes) else {
         return Ok(Vec::new());
     };
     let DownloadedLines(indexes) = extras.get().unwrap_or_default();
@@ -234,7 +245,7 @@ pub(crate) fn downloaded_in(names: &Names<'_, '_>, wire: &WireBody) -> StoreResu
         .into_iter()
         .filter_map(|index| body.lines.get(usize::from(index)));
     let selectors: Vec<_> = lines.map(|line| (line.grant, line.selector)).collect();
-    Ok(names.of_grants("log-used", &selectors)?.selectors)
+    Ok(names.multi_grant_line("log-used", &selectors)?.selectors)
 }
 
 /// Counts a download of these selectors. Unlike a read, it goes into the store at once.
@@ -242,7 +253,9 @@ pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) ->
     for index in indexes {
         let key = Key::uses(grant.relationship, grant.id, *index, DOWNLOAD_TAG);
         let now = tx.wall();
-        let mut count = tx.get(&key)?.unwrap_or(Count::zero(now, DOWNLOAD_REASON));
+        let mut count = tx
+            .get(&key)?
+            .unwrap_or(PendingCount::zero(now, DOWNLOAD_REASON));
         count.increment(now);
         tx.put(&key, &count);
     }
@@ -253,28 +266,28 @@ pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) ->
 ///
 /// The note is stored among the counts. A mirror's first fill writes one for every grant, and new
 /// rows share the database's pages, while those of grants are scattered.
-pub(crate) fn note_kept(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
+pub(crate) fn note_retained(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     let key = Key::uses(grant.relationship, grant.id, 0, KEPT_TAG);
     let now = tx.wall();
     if !tx.has(&key)? {
-        tx.put(&key, &Count::zero(now, ""));
+        tx.put(&key, &PendingCount::zero(now, ""));
     }
     Ok(())
 }
 
 /// The counts by grant, selector and reason.
-type Counts = HashMap<(RelationshipId, GrantId, u16, String), Count>;
+type Counts = HashMap<(RelationshipId, GrantId, u16, String), PendingCount>;
 
 /// The counts of reads that are buffered in memory.
 #[derive(Debug, Default)]
-pub struct Uses {
+pub struct UseCounter {
     counts: Counts,
     since: Option<Duration>,
 }
 
-impl Uses {
+impl UseCounter {
     /// Counts one read. The reason is empty if the reader gave none.
-    pub fn count(
+    pub fn count_read(
         &mut self,
         relationship: RelationshipId,
         grant: GrantId,
@@ -286,7 +299,7 @@ impl Uses {
         let count = self
             .counts
             .entry(key)
-            .or_insert_with(|| Count::zero(now.wall, reason));
+            .or_insert_with(|| PendingCount::zero(now.wall, reason));
         count.increment(now.wall);
         self.since.get_or_insert(now.running);
     }
@@ -301,7 +314,7 @@ impl Uses {
     }
 
     /// Moves the counts from memory to the store. Returns the relationships concerned.
-    pub fn write(&mut self, tx: &mut Tx<'_>) -> StoreResult<Vec<RelationshipId>> {
+    pub fn flush(&mut self, tx: &mut Tx<'_>) -> StoreResult<Vec<RelationshipId>> {
         self.since = None;
         Self::store(tx, std::mem::take(&mut self.counts))
     }
@@ -309,7 +322,7 @@ impl Uses {
     /// Reports all that was counted for a peer that has ended the relationship. The answer to its
     /// `Closed` may be the last message that reaches it.
     pub(crate) fn report_last(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-        if peer.state != PeerState::Closed || !peer.may_be_told() {
+        if peer.state != PeerState::Closed || !peer.may_notify() {
             return Ok(());
         }
 
@@ -319,7 +332,7 @@ impl Uses {
             .extract_if(|(id, ..), _| *id == peer.id)
             .collect();
         Self::store(tx, peer_counts)?;
-        report(tx, peer)
+        send_report(tx, peer)
     }
 
     /// Adds counts to the stored ones. Returns the relationships concerned.
@@ -337,9 +350,9 @@ impl Uses {
                 key = Key::uses(relationship, grant, selector, tx.reason_tag(""));
             }
 
-            let stored: Option<Count> = tx.get(&key)?;
+            let stored: Option<PendingCount> = tx.get(&key)?;
             let sum = match stored {
-                Some(stored) => Count {
+                Some(stored) => PendingCount {
                     count: stored.count + count.count,
                     from: stored.from.min(count.from),
                     to: stored.to.max(count.to),
@@ -357,9 +370,9 @@ impl Uses {
 }
 
 /// Reports what was counted under the grants of one peer, in one entry.
-pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
+pub fn send_report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     let mut lines = take_counted_lines(tx, relationship)?;
-    add_kept(tx, relationship, &mut lines)?;
+    add_retention_lines(tx, relationship, &mut lines)?;
     if lines.is_empty() {
         return Ok(());
     }
@@ -367,11 +380,11 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     let body = Used {
         lines: lines.iter().map(|report| report.line.clone()).collect(),
     };
-    let sequence = log::append_with(tx, relationship, &body, &report_extras(&lines), None)?;
+    let sequence = log::append_with_extras(tx, relationship, &body, &report_extras(&lines), None)?;
 
-    let log = log::own(tx, relationship)?.log;
+    let log = log::load_own(tx, relationship)?.log;
     let at = tx.wall();
-    Ok(keep(
+    Ok(store_report(
         tx,
         relationship,
         log,
@@ -386,7 +399,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
 /// lines.
 fn take_counted_lines(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Vec<ReportLine>> {
     let mut lines = Vec::new();
-    for (key, count) in tx.scan::<Count>(&Key::uses_of(peer.id), None, SELECTORS_MAX)? {
+    for (key, count) in tx.scan::<PendingCount>(&Key::uses_of(peer.id), None, SELECTORS_MAX)? {
         let grant_id = GrantId::from_bytes(key.second_id());
         let selector = u16::from_be_bytes([key.as_bytes()[33], key.as_bytes()[34]]);
         let tag = key.last_id();
@@ -413,8 +426,8 @@ fn take_counted_lines(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Vec<R
                     Destination::Nowhere
                 },
             });
-        } else if grant.kept == Kept::No {
-            grant.kept = Kept::Untold;
+        } else if grant.retention == SystemRetention::No {
+            grant.retention = SystemRetention::Unreported;
         }
         grant.save(tx);
     }
@@ -436,15 +449,21 @@ fn report_extras(lines: &[ReportLine]) -> Extras {
     }
     let downloaded = (!downloaded.is_empty()).then_some(DownloadedLines(downloaded));
 
-    Extras::of(notes.as_ref()).with_some(downloaded)
+    Extras::from_option(notes.as_ref()).with_optional(downloaded)
 }
 
 /// Adds a line without a count for each field that a system has begun to retain. What does not fit
 /// goes into the next report.
-fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<ReportLine>) -> StoreResult<()> {
-    for mut grant in Grant::open_with(tx, peer.id)? {
-        let indexes = grant.live_selectors();
-        if grant.kept != Kept::Untold || lines.len() + indexes.len() > SELECTORS_MAX {
+fn add_retention_lines(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    lines: &mut Vec<ReportLine>,
+) -> StoreResult<()> {
+    for mut grant in Grant::load_open_with(tx, peer.id)? {
+        let indexes = grant.live_indexes();
+        if grant.retention != SystemRetention::Unreported
+            || lines.len() + indexes.len() > SELECTORS_MAX
+        {
             continue;
         }
 
@@ -458,14 +477,14 @@ fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<ReportLine>) -
                 destination: Destination::Nowhere,
             });
         }
-        grant.kept = Kept::Told;
+        grant.retention = SystemRetention::Reported;
         grant.save(tx);
     }
     Ok(())
 }
 
 /// Stores the lines of an entry, and adds those about our own grants to the totals.
-fn keep(
+fn store_report(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     log: LogId,
@@ -487,10 +506,10 @@ fn keep(
         let key = Key::use_report(relationship.id, log, sequence, index);
         let (key, passed_to) = match destination {
             Destination::Nowhere => (key, None),
-            Destination::File => (key.and(&[DOWNLOAD_MARK]), None),
+            Destination::File => (key.join(&[DOWNLOAD_MARK]), None),
             Destination::Recipient(name) => (key, Some(name)),
         };
-        let report = Report {
+        let report = ReportRow {
             at,
             direction,
             line,
@@ -502,14 +521,14 @@ fn keep(
 
     // This comes before the rows are stored, since missing totals are made from the stored rows.
     if direction == Direction::Given && !rows.is_empty() {
-        let mut grants = Grants::default();
-        let mut addition = Addition::default();
+        let mut grants = GrantCache::default();
+        let mut addition = TotalsUpdate::default();
         for (key, report) in &rows {
-            if let Some(grant) = grants.with_line(tx, relationship.id, &report.line)? {
+            if let Some(grant) = grants.grant_of_line(tx, relationship.id, &report.line)? {
                 addition.push(grant, report, is_download(key));
             }
         }
-        let mut totals = Totals::of(tx, relationship)?;
+        let mut totals = Totals::load(tx, relationship)?;
         totals.add(tx, relationship, at, addition)?;
         totals.save(tx, relationship);
     }
@@ -522,7 +541,7 @@ fn keep(
 
 /// Records a live read that we answered with a value in the entry `sequence`. The holder need not
 /// report it.
-pub(crate) fn answered(
+pub(crate) fn record_live_read(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &Grant,
@@ -540,17 +559,17 @@ pub(crate) fn answered(
         note,
         destination: Destination::Nowhere,
     }];
-    let log = log::own(tx, relationship)?.log;
-    keep(tx, relationship, log, sequence, Direction::Given, at, lines)?;
+    let log = log::load_own(tx, relationship)?.log;
+    store_report(tx, relationship, log, sequence, Direction::Given, at, lines)?;
 
     let indexes = [usize::from(selector)].into();
-    grant_history::of_selectors(tx, relationship, "used", grant, &indexes, at);
+    grant_history::emit_for_selectors(tx, relationship, "used", grant, &indexes, at);
     Ok(())
 }
 
 impl EntryHandler for Used {
     type Row = ();
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-used", &["selectors", "count"]),
         ("log-kept", &["selectors"]),
         ("log-used-and-kept", &["selectors", "count", "kept"]),
@@ -558,7 +577,7 @@ impl EntryHandler for Used {
     // A report may cross the end of the relationship.
     const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -589,8 +608,9 @@ impl EntryHandler for Used {
         let mut lines = Vec::new();
         for (index, line) in (0..).zip(&entry.body().lines) {
             let mut note = notes.next().unwrap_or_default();
-            let grant = Grant::find_as(tx, peer.id, line.grant, Direction::Given)?;
-            let Some(mut grant) = grant.filter(|grant| grant.lent(line.selector).is_some()) else {
+            let grant = Grant::find_with_direction(tx, peer.id, line.grant, Direction::Given)?;
+            let Some(mut grant) = grant.filter(|grant| grant.lent_at(line.selector).is_some())
+            else {
                 continue;
             };
 
@@ -599,25 +619,25 @@ impl EntryHandler for Used {
             if line.count > 0 {
                 let at = entry.at().max(grant.not_before).min(tx.wall());
                 if let Some(name) = &passed_to
-                    && grant.note_passed(name, line.selector, at)
+                    && grant.mark_passed_on(name, line.selector, at)
                 {
                     destination = Destination::Recipient(name.clone());
                 }
                 grant.uses = grant.uses.saturating_add(line.count);
                 grant.last_use = Some(line.to.min(tx.wall()));
                 grant.save(tx);
-                grant_history::of_selectors(tx, peer, "used", &grant, &indexes, entry.at());
+                grant_history::emit_for_selectors(tx, peer, "used", &grant, &indexes, entry.at());
             }
 
             // A line without a count means that a system retains the value, whether or not its note
             // says so too.
             note.kept |= line.count == 0;
             if note.kept {
-                grant_history::of_selectors(tx, peer, "kept", &grant, &indexes, entry.at());
+                grant_history::emit_for_selectors(tx, peer, "kept", &grant, &indexes, entry.at());
             }
 
             if downloaded.contains(&index) {
-                downloads::heard(tx, &grant, line.selector);
+                downloads::note_reported(tx, &grant, line.selector);
                 destination = Destination::File;
             }
             lines.push(ReportLine {
@@ -627,9 +647,9 @@ impl EntryHandler for Used {
             });
         }
 
-        let log = log::theirs(tx, peer)?.log;
+        let log = log::load_peer(tx, peer)?.log;
         let sequence = entry.sequence();
-        Ok(keep(
+        Ok(store_report(
             tx,
             peer,
             log,
@@ -640,7 +660,7 @@ impl EntryHandler for Used {
         )?)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let mut used_selectors = Vec::new();
         let mut kept_selectors = Vec::new();
         for line in &self.lines {
@@ -651,7 +671,7 @@ impl EntryHandler for Used {
             }
         }
 
-        let kept = names.of_grants("log-kept", &kept_selectors)?;
+        let kept = names.multi_grant_line("log-kept", &kept_selectors)?;
         let count = self
             .lines
             .iter()
@@ -662,7 +682,7 @@ impl EntryHandler for Used {
         }
 
         let used = names
-            .of_grants("log-used", &used_selectors)?
+            .multi_grant_line("log-used", &used_selectors)?
             .fact("count", count);
         if kept.selectors.is_empty() {
             return Ok(used);
@@ -675,7 +695,7 @@ impl EntryHandler for Used {
         .fact("kept", kept.selectors.join(", ")))
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.lines.iter().any(|line| line.grant == grant)
     }
 }
@@ -689,9 +709,9 @@ mod tests {
     fn reads_with_ever_new_reasons_are_all_counted_and_fit_one_report() {
         let (mut ours, peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
         let waiting = ours.sees(|tx| {
-            let mut uses = Uses::default();
+            let mut uses = UseCounter::default();
             for order in 0..300 {
-                uses.count(
+                uses.count_read(
                     peers[0].ours,
                     GrantId::from_bytes([1; 16]),
                     0,
@@ -700,8 +720,8 @@ mod tests {
                 );
             }
 
-            uses.write(tx).unwrap();
-            tx.scan::<Count>(&Key::uses_of(peers[0].ours), None, SELECTORS_MAX)
+            uses.flush(tx).unwrap();
+            tx.scan::<PendingCount>(&Key::uses_of(peers[0].ours), None, SELECTORS_MAX)
                 .unwrap()
         });
         assert_eq!(waiting.iter().map(|(_, row)| row.count).sum::<u64>(), 300);

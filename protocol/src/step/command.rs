@@ -15,9 +15,9 @@ pub use crate::step::answer::*;
 use crate::{
     model::{
         answer::MonthlyAnswers,
-        audit::{Actor, LineView},
+        audit::{Actor, AuditLineView},
         id::{AgentId, InvitationId, RelationshipId},
-        market::{IntentId, MarketUrl, OfferId},
+        market::{MarketUrl, OfferId, WishId},
         path::{FieldName, FieldPath, Kind, Path, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
@@ -47,7 +47,7 @@ impl Page {
     };
 
     /// Returns this page of an in-memory list. An unknown cursor starts from the first item.
-    pub fn of<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
+    pub fn select<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
         let start = match &self.after {
             Some(after) => items
                 .iter()
@@ -55,11 +55,11 @@ impl Page {
                 .map_or(0, |index| index + 1),
             None => 0,
         };
-        self.cut(items.into_iter().skip(start), cursor)
+        self.collect(items.into_iter().skip(start), cursor)
     }
 
     /// The page that begins with the first of these items.
-    pub(crate) fn cut<T>(
+    pub(crate) fn collect<T>(
         &self,
         items: impl Iterator<Item = T>,
         cursor: impl Fn(&T) -> String,
@@ -83,9 +83,9 @@ pub struct SetItem {
     /// The field.
     pub path: FieldPath,
     /// The type that the caller named.
-    pub explicit: Option<Type>,
+    pub explicit_type: Option<Type>,
     /// The type that the kind's schema names.
-    pub schema: Option<Type>,
+    pub schema_type: Option<Type>,
     /// The new value.
     pub input: Input,
 }
@@ -119,7 +119,7 @@ pub struct ImportItem {
     /// Its values.
     pub fields: Vec<(FieldName, Value)>,
     /// What matches it with an existing record.
-    pub identity: Identity,
+    pub identity: RecordIdentity,
     /// Whom it is about, on a company's node: a peer's name, or `everybody`.
     pub about: Option<String>,
 }
@@ -131,7 +131,7 @@ impl ImportItem {
         Self {
             record,
             fields,
-            identity: Identity::default(),
+            identity: RecordIdentity::default(),
             about: None,
         }
     }
@@ -139,28 +139,28 @@ impl ImportItem {
 
 /// What identifies a record across changes and wherever it appears in its file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Identity {
+pub struct RecordIdentity {
     /// The source's own identifier with a prefix for its sort: `uid:…`, `fitid:ACCOUNT:…`.
     /// Different identifiers mean different records.
-    pub given: Option<String>,
+    pub source_id: Option<String>,
     /// Natural keys, best first, used when the identifier is missing or new: a name with an e-mail
     /// address, or a payment's day, amount and text with a counter. One match is enough.
-    pub likely: Vec<String>,
+    pub natural_keys: Vec<String>,
 }
 
-impl Identity {
+impl RecordIdentity {
     /// The prefix of a natural key that older programs stored. The key behind it is looked up, and
     /// not stored again.
-    pub const FORMER: &str = "former:";
+    pub const FORMER_PREFIX: &str = "former:";
     /// The prefix of a natural key made of all cells of a row, which stays the same however the row
     /// is parsed.
-    pub const EXACT: &str = "cells:";
+    pub const EXACT_PREFIX: &str = "cells:";
 }
 
 /// The blinded names of the record that an item proposes. A plan has found that its identities lead
 /// nowhere else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Settled {
+pub struct PlannedRecord {
     pub(crate) kind: [u8; 8],
     pub(crate) tag: [u8; 16],
 }
@@ -171,7 +171,7 @@ pub struct ImportPage {
     /// The records of this page.
     pub items: Vec<ImportItem>,
     /// What the plan has found for the first items, one for each. The others are matched.
-    pub settled: Vec<Settled>,
+    pub planned: Vec<PlannedRecord>,
     /// Whether a watcher wants an event for each field, also of the new records that are planned.
     pub is_watched: bool,
     /// Where its values come from, as the history of a field shows it.
@@ -183,7 +183,7 @@ pub struct ImportPage {
     /// The file's single record is the person's own. Only such a record goes to `contact/me`.
     pub is_me: bool,
     /// The state that the previous page returned.
-    pub so_far: ImportSoFar,
+    pub progress: ImportProgress,
 }
 
 /// Whether our person agreed to change values that others hold.
@@ -215,7 +215,7 @@ pub struct Lending {
 
 /// Why a lent value is read.
 #[derive(Clone, Debug, Default)]
-pub struct Why {
+pub struct ReadContext {
     /// Only grants for this purpose count. It may be left out where a field is lent for one
     /// purpose.
     pub purpose: Option<Purpose>,
@@ -229,10 +229,10 @@ pub trait Command: Debug + Send + 'static {
     type Output: Output;
 
     /// The form in which it travels to the engine.
-    fn erase(self) -> AnyCommand;
+    fn into_any(self) -> AnyCommand;
 
     /// The form in which its output travels back.
-    fn output(output: Self::Output) -> AnyOutput {
+    fn box_output(output: Self::Output) -> AnyOutput {
         Box::new(output)
     }
 }
@@ -240,7 +240,7 @@ pub trait Command: Debug + Send + 'static {
 impl<T: Task> Command for T {
     type Output = T::Output;
 
-    fn erase(self) -> AnyCommand {
+    fn into_any(self) -> AnyCommand {
         AnyCommand::Task(Box::new(self))
     }
 }
@@ -252,8 +252,8 @@ pub struct AsAgent<C>(pub AgentId, pub C);
 impl<C: Command> Command for AsAgent<C> {
     type Output = C::Output;
 
-    fn erase(self) -> AnyCommand {
-        AnyCommand::AsAgent(self.0, Box::new(self.1.erase()))
+    fn into_any(self) -> AnyCommand {
+        AnyCommand::AsAgent(self.0, Box::new(self.1.into_any()))
     }
 }
 
@@ -265,8 +265,8 @@ pub struct WithAnswers<C>(pub MonthlyAnswers, pub C);
 impl<C: Command> Command for WithAnswers<C> {
     type Output = C::Output;
 
-    fn erase(self) -> AnyCommand {
-        AnyCommand::WithAnswers(self.0, Box::new(self.1.erase()))
+    fn into_any(self) -> AnyCommand {
+        AnyCommand::WithAnswers(self.0, Box::new(self.1.into_any()))
     }
 }
 
@@ -274,33 +274,34 @@ impl AnyCommand {
     /// The same command for a shard, which writes to `changed` which of the company's shared items
     /// it changes.
     #[must_use]
-    pub fn noting(self, changed: ChangedNames) -> Self {
-        Self::Noting(changed, Box::new(self))
+    pub fn recording_changes_in(self, changed: ChangedNames) -> Self {
+        Self::RecordingChanges(changed, Box::new(self))
     }
 
     /// The same command from an employee or a key, whom the audit then names.
     #[must_use]
-    pub fn by(self, actor: Actor) -> Self {
+    pub fn with_actor(self, actor: Actor) -> Self {
         match self {
             // The host of assistants has to recognise these, and their engines keep no audit.
             Self::AsAgent(..) | Self::AddAgent { .. } => self,
-            command => Self::By(actor, Box::new(command)),
+            command => Self::WithActor(actor, Box::new(command)),
         }
     }
 
     /// The same command, whose step also writes the rider if it changes anything.
     #[must_use]
-    pub fn riding(self, rider: std::sync::Arc<dyn Rider>) -> Self {
-        Self::Riding(rider, Box::new(self))
+    pub fn with_rider(self, rider: std::sync::Arc<dyn Rider>) -> Self {
+        Self::WithRider(rider, Box::new(self))
     }
 
-    /// The command without what [`Self::noting`], [`Self::by`] and [`Self::riding`] put around it.
+    /// The command without what [`Self::recording_changes_in`], [`Self::with_actor`] and
+    /// [`Self::with_rider`] put around it.
     #[must_use]
-    pub fn bare(&self) -> &Self {
+    pub fn innermost(&self) -> &Self {
         match self {
-            Self::Noting(_, command) | Self::By(_, command) | Self::Riding(_, command) => {
-                command.bare()
-            }
+            Self::RecordingChanges(_, command)
+            | Self::WithActor(_, command)
+            | Self::WithRider(_, command) => command.innermost(),
             command => command,
         }
     }
@@ -312,7 +313,7 @@ macro_rules! commands {
         $(#[$doc:meta])*
         $name:ident { $($(#[$note:meta])* $field:ident: $of:ty),* $(,)? } -> $output:ty;
     )*) => {
-        /// A command of any type, on its way to the engine. Only [`Command::erase`] makes one.
+        /// A command of any type, on its way to the engine. Only [`Command::into_any`] makes one.
         #[derive(Debug)]
         pub enum AnyCommand {
             /// A command that needs only the store.
@@ -326,13 +327,13 @@ macro_rules! commands {
             WithAnswers(MonthlyAnswers, Box<AnyCommand>),
             /// A shard's command, which records the shared items that it changes.
             #[non_exhaustive]
-            Noting(ChangedNames, Box<AnyCommand>),
+            RecordingChanges(ChangedNames, Box<AnyCommand>),
             /// A command that the audit log attributes to this actor.
             #[non_exhaustive]
-            By(Actor, Box<AnyCommand>),
+            WithActor(Actor, Box<AnyCommand>),
             /// A command whose step also writes this rider.
             #[non_exhaustive]
-            Riding(std::sync::Arc<dyn Rider>, Box<AnyCommand>),
+            WithRider(std::sync::Arc<dyn Rider>, Box<AnyCommand>),
             $(
                 #[doc = concat!("The command [`struct@", stringify!($name), "`].")]
                 #[non_exhaustive]
@@ -347,7 +348,7 @@ macro_rules! commands {
             impl Command for $name {
                 type Output = $output;
 
-                fn erase(self) -> AnyCommand {
+                fn into_any(self) -> AnyCommand {
                     AnyCommand::$name { $($field: self.$field),* }
                 }
             }
@@ -372,9 +373,9 @@ commands! {
     Set {
         /// The fields to write.
         items: Vec<SetItem>,
-        /// Records, each with a name that [`crate::peer::about::read`] resolves.
+        /// Records, each with a name that [`crate::peer::subject::resolve_subject`] resolves.
         about: Vec<(RecordPath, String)>,
-    } -> Vec<Written>;
+    } -> Vec<WrittenField>;
     /// Imports one page of records.
     Import {
         /// The records, and how to import them.
@@ -396,7 +397,7 @@ commands! {
         /// The lender's petname, or `None` for our own records.
         from: Option<String>,
         /// Why lent values are read.
-        why: Why,
+        why: ReadContext,
     } -> Vec<FieldView>;
     /// Lists our own records, or those that a peer lends, without values.
     List {
@@ -425,14 +426,14 @@ commands! {
         /// The company's own number for the customer, which is never sent.
         customer: Option<String>,
         /// It goes out once both sides are paired, unless its `until` has passed by then.
-        ask: Option<Box<Asking>>,
+        ask: Option<Box<PairingAsk>>,
     } -> (InvitationId, String, Timestamp);
     /// Makes a counter code.
     AddCode {
         /// It goes to whoever pairs by the code.
-        ask: Option<Box<Asking>>,
+        ask: Option<Box<PairingAsk>>,
         /// The addresses that the code names.
-        at: CodeAt,
+        at: CodeAddresses,
         /// The URL to which its picture links.
         app: Option<String>,
     } -> CodeView;
@@ -470,7 +471,7 @@ commands! {
         /// The pairing.
         id: InvitationId,
         /// The result of the comparison.
-        words: WordsAre,
+        words: WordsComparison,
     } -> PairingView;
     /// Lists our invitations.
     Invitations {} -> Vec<InvitationView>;
@@ -615,9 +616,9 @@ commands! {
         by: Option<String>,
         /// The page to return.
         page: Page,
-    } -> Listing<LineView>;
+    } -> Listing<AuditLineView>;
     /// Our limits that others have reached in the last day of this run.
-    LimitsReached {} -> Vec<ReachedView>;
+    LimitsReached {} -> Vec<ReachedLimitView>;
     /// Counts one use of each field, durably, without reading it. It is refused unless all are lent
     /// for this purpose.
     ReportUse {
@@ -635,9 +636,9 @@ commands! {
     /// checked a stranger's domain. Computed answers among what is lent come by [`WithAnswers`].
     ChooseOffer {
         /// The wish.
-        wish: IntentId,
+        wish: WishId,
         /// The chosen offer.
-        offer: Picked,
+        offer: ChosenOffer,
         /// The part of the offer's `asks` to lend. Without it all are lent, unless one is
         /// sensitive.
         only: Option<Vec<FieldPath>>,
@@ -645,18 +646,18 @@ commands! {
         terms: Option<String>,
         /// The markets that the user's other companies run. One is used only where either side has
         /// no other.
-        shunned: Vec<MarketUrl>,
+        avoided_markets: Vec<MarketUrl>,
     } -> bool;
     /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
     TakeChoice {
         /// The bytes of the post.
         post: Vec<u8>,
-    } -> ChoiceIs;
+    } -> ChoiceStatus;
 }
 
 /// The offer that a person chooses.
 #[derive(Clone, Debug)]
-pub enum Picked {
+pub enum ChosenOffer {
     /// One that the engine lists for the wish.
     Held(OfferId),
     /// A standing offer from a board.
@@ -665,7 +666,7 @@ pub enum Picked {
 
 /// What has become of a stranger's choice at its seller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ChoiceIs {
+pub enum ChoiceStatus {
     /// The pairing is under way or has to wait. Pass the post again after a while, since the
     /// customer may not answer at once.
     Waiting,
@@ -678,9 +679,9 @@ pub enum ChoiceIs {
 
 /// A person's verdict after comparing the pairing words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WordsAre {
+pub enum WordsComparison {
     /// Both screens show the same words.
-    TheSame,
+    Same,
     /// They differ, so somebody may be in the middle.
     Different,
 }
@@ -692,7 +693,7 @@ impl Get {
         Self {
             paths,
             from,
-            why: Why::default(),
+            why: ReadContext::default(),
         }
     }
 }
@@ -727,11 +728,11 @@ impl Import {
 
 /// What a preview does with a field that does not exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Missing {
+pub enum OnMissingField {
     /// The command is refused.
-    Refused,
+    Refuse,
     /// The field is left out.
-    Skipped,
+    Skip,
 }
 
 #[cfg(test)]

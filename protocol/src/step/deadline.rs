@@ -9,7 +9,7 @@ use crate::{
         table::Key,
         tx::{Note, Tx},
     },
-    wire::statement::GRANT,
+    wire::statement::GRANT_CASE,
 };
 
 /// The type of the deadline by which a pairing has to be confirmed.
@@ -41,17 +41,17 @@ impl Deadline {
     }
 
     /// A deadline that belongs to no relationship.
-    pub(crate) fn at_home(case: u16) -> Self {
+    pub(crate) fn without_relationship(case: u16) -> Self {
         Self::new(RelationshipId::from_bytes([0; 16]), case)
     }
 
     /// Stores the deadline of the case with this id, and has the engine wake up for it.
-    pub(crate) fn set(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {
-        let key = Key::end(at, self.relationship, id);
+    pub(crate) fn schedule(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {
+        let key = Key::deadline(at, self.relationship, id);
         // Peers choose ids, so the key includes the type, or one case's deadline could overwrite
         // another's.
-        let key = if self.case > GRANT {
-            key.and(&self.case.to_be_bytes())
+        let key = if self.case > GRANT_CASE {
+            key.join(&self.case.to_be_bytes())
         } else {
             key
         };

@@ -61,7 +61,7 @@ pub enum Effect {
         outcome: Outcome,
     },
     /// Notify watchers.
-    Happened(WatchEvent),
+    Notify(WatchEvent),
     /// Try these addresses once.
     Dial {
         /// The id that the resulting event repeats.
@@ -117,12 +117,12 @@ pub enum Effect {
     /// Replace the vault file durably, then report [`crate::step::event::Event::VaultReplaced`].
     ReplaceVault,
     /// Do something at a market.
-    Market(Errand),
+    Market(MarketAction),
 }
 
 /// Work at a market. Links through boxes are used like any other once they are up.
 #[derive(Debug)]
-pub enum Errand {
+pub enum MarketAction {
     /// Like [`Effect::Dial`], but tries these boxes too unless an address answers soon.
     Dial {
         /// The id that the resulting event repeats.
@@ -130,15 +130,16 @@ pub enum Errand {
         /// The multiaddrs to try first.
         addresses: Vec<String>,
         /// The boxes to try.
-        boxes: Vec<Route>,
+        boxes: Vec<MarketRoute>,
     },
     /// Opens a box unless it is open, and reads it until it is closed or the engine ends.
     Open(OwnBox),
     /// Stops reading a box, and closes it at its market.
     Close(OwnBox),
     /// Posts these bytes to each box, once and without a retry.
-    /// [`crate::step::event::Event::Stored`] follows if any market took them, and else `Failed`.
-    Keep {
+    /// [`crate::step::event::Event::PostStored`] follows if any market took them, and else
+    /// `Failed`.
+    Store {
         /// The id that the resulting event repeats.
         outbound_id: OutboundId,
         /// The boxes, each with its market.
@@ -150,7 +151,7 @@ pub enum Errand {
 
 /// A way to call somebody through a market.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Route {
+pub struct MarketRoute {
     /// The market.
     pub market: MarketAccess,
     /// The box of whoever is called.
@@ -168,12 +169,12 @@ pub struct OwnBox {
     /// The secret that opens and reads it.
     pub secret: BoxSecret,
     /// Whom it is for.
-    pub serves: Serves,
+    pub audience: BoxAudience,
 }
 
 /// Whom a box of ours is for. A link that comes through it serves nobody else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Serves {
+pub enum BoxAudience {
     /// One peer.
     Peer(RelationshipId),
     /// Whoever accepts this invitation of a person.

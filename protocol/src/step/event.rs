@@ -7,7 +7,7 @@ use crate::{
     },
     step::{
         command::{AnyCommand, Ticket},
-        effect::{Channel, Serves},
+        effect::{BoxAudience, Channel},
     },
 };
 
@@ -49,10 +49,10 @@ pub enum Event {
         /// The new link.
         link: Link,
         /// Whom the box is for.
-        serves: Serves,
+        serves: BoxAudience,
     },
-    /// A market has stored the post of [`crate::step::effect::Errand::Keep`].
-    Stored {
+    /// A market has stored the post of [`crate::step::effect::MarketAction::Store`].
+    PostStored {
         /// The id of the request to store it.
         outbound_id: OutboundId,
     },
@@ -124,12 +124,12 @@ pub enum Event {
     },
     /// Whether the disk is nearly full, which holds each peer to a small quota. At the start it is
     /// not.
-    Room {
+    DiskLow {
         /// The new state.
-        is_short: bool,
+        is_low: bool,
     },
     /// Whether the disk is full, which refuses our commands that add data. At the start it is not.
-    Full {
+    DiskFull {
         /// The new state.
         is_full: bool,
     },

@@ -63,12 +63,12 @@ pub enum Job {
         lender: Option<RelationshipId>,
     },
     /// After a start, apply the entries that waited for an update, one relationship per step.
-    Reread {
+    ApplyBacklogs {
         /// The last relationship that was handled.
         after: Option<RelationshipId>,
     },
     /// Send the confirmations of purges that all systems of a company have followed.
-    Release {
+    ReleaseConfirmations {
         /// The key of the last row that was handled.
         after: Option<Vec<u8>>,
         /// Whether another pass has to follow this one.
@@ -78,7 +78,7 @@ pub enum Job {
     /// job.
     AskEverybody,
     /// Send the changes of our standing offers to those who follow them.
-    TellFollowers {
+    NotifyFollowers {
         /// The last relationship that was handled.
         after: Option<RelationshipId>,
     },
@@ -90,7 +90,7 @@ pub enum Job {
     },
     /// Resume the gifts and grants to the customers who synced before the company's review of a
     /// restore.
-    GiveAgain {
+    ResumeGifts {
         /// The last relationship that was handled.
         after: Option<RelationshipId>,
     },
@@ -117,7 +117,7 @@ pub enum ResealStage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Announce {
     /// It gets a `Purged` entry.
-    Tell,
+    Notify,
     /// Found only in jobs that an earlier release stored.
     Silent,
 }
@@ -134,7 +134,7 @@ impl Job {
 
     /// Confirms again that these selectors were purged. A grant has one such job, however often its
     /// lender asks.
-    pub(crate) fn purge_again(
+    pub(crate) fn schedule_repeated_purge(
         tx: &mut Tx<'_>,
         relationship: RelationshipId,
         grant: GrantId,
@@ -154,7 +154,7 @@ impl Job {
             relationship,
             grant,
             selectors,
-            announce: Announce::Tell,
+            announce: Announce::Notify,
         };
         tx.put(&key, &job);
         tx.note_job();
@@ -162,17 +162,17 @@ impl Job {
     }
 
     /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable. A
-    /// large company leaves it to its [`Round`].
-    pub fn reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
-        if Round::takes(tx, [bucket])? {
+    /// large company leaves it to its [`ResealRound`].
+    pub fn schedule_reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
+        if ResealRound::enqueue_if_paced(tx, [bucket])? {
             Ok(())
         } else {
-            Self::reseal_now(tx, bucket)
+            Self::start_reseal(tx, bucket)
         }
     }
 
     /// Starts the bucket's rotation, or has the running one repeat.
-    fn reseal_now(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
+    fn start_reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
         let mut id = [0; 16];
         id[0] = bucket;
         let key = Key::job(id);
@@ -200,7 +200,7 @@ impl Job {
     }
 
     /// The next job in round-robin order, since a peer can keep some jobs from ever finishing.
-    pub fn next(tx: &Tx<'_>, after: Option<&Key>) -> StoreResult<Option<(Key, Self)>> {
+    pub fn load_next(tx: &Tx<'_>, after: Option<&Key>) -> StoreResult<Option<(Key, Self)>> {
         let all = Key::table(Table::Jobs);
         let mut next = tx.scan::<Self>(&all, after, 1)?;
         if next.is_empty() && after.is_some() {
@@ -216,20 +216,20 @@ impl Job {
 /// While any bucket waits, the round passes one in each 256th of that time. It never catches up on
 /// time in which the node was off, so a clock that jumps either way moves it by one bucket at most.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct Round {
+pub struct ResealRound {
     /// Whether buckets wait for the round. Otherwise they are resealed at once.
     is_paced: bool,
     /// The bucket that was passed last, and when.
-    passed: (u8, Timestamp),
+    last_passed: (u8, Timestamp),
     /// The buckets with deleted rows that still open.
     pub waiting: BTreeSet<u8>,
 }
 
-impl Coded for Round {}
+impl Coded for ResealRound {}
 
-impl Round {
+impl ResealRound {
     /// The round of this home. A small one has no row.
-    pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+    pub fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("round"))?.unwrap_or_default())
     }
 
@@ -240,7 +240,7 @@ impl Round {
 
     /// Sets whether further buckets wait for the round. Those that wait already keep their turn.
     pub(crate) fn set_paced(tx: &mut Tx<'_>, is_paced: bool) -> StoreResult<()> {
-        let round = Self::of(tx)?;
+        let round = Self::load_or_default(tx)?;
         if round.is_paced != is_paced {
             Self { is_paced, ..round }.save(tx);
         }
@@ -248,11 +248,11 @@ impl Round {
     }
 
     /// Lets these buckets wait for their turn, if this home is paced. Returns whether it is.
-    pub(crate) fn takes(
+    pub(crate) fn enqueue_if_paced(
         tx: &mut Tx<'_>,
         buckets: impl IntoIterator<Item = u8>,
     ) -> StoreResult<bool> {
-        let mut round = Self::of(tx)?;
+        let mut round = Self::load_or_default(tx)?;
         let before = round.waiting.len();
         round.waiting.extend(buckets);
         if round.is_paced && round.waiting.len() > before {
@@ -263,12 +263,12 @@ impl Round {
 
     /// The time until the next bucket, which is zero if the clock went back. `None` if no bucket
     /// waits.
-    pub(crate) fn next_in(&self, now: Timestamp) -> Option<Duration> {
+    pub(crate) fn time_until_next(&self, now: Timestamp) -> Option<Duration> {
         if self.waiting.is_empty() {
             return None;
         }
 
-        let (_, passed_at) = self.passed;
+        let (_, passed_at) = self.last_passed;
         if now < passed_at {
             return Some(Duration::ZERO);
         }
@@ -278,12 +278,12 @@ impl Round {
 
     /// Passes the next bucket, and starts its resealing if it waits.
     pub(crate) fn advance(tx: &mut Tx<'_>) -> StoreResult<()> {
-        let mut round = Self::of(tx)?;
-        let (previous, _) = round.passed;
+        let mut round = Self::load_or_default(tx)?;
+        let (previous, _) = round.last_passed;
         let bucket = previous.wrapping_add(1);
-        round.passed = (bucket, tx.wall());
+        round.last_passed = (bucket, tx.wall());
         if round.waiting.remove(&bucket) {
-            Job::reseal_now(tx, bucket)?;
+            Job::start_reseal(tx, bucket)?;
         }
         round.save(tx);
         Ok(())

@@ -21,7 +21,7 @@ use allod_crypto::Zeroizing;
 use serde::Serialize;
 
 use crate::{
-    model::codec::{append, length_of, take_stored},
+    model::codec::{decode_stored_prefix, encode_into, encoded_len},
     step::table::{Key, Table},
 };
 
@@ -36,7 +36,7 @@ const LENGTH_MAX_BYTES: usize = 5;
 const WITHIN_BUCKET: u128 = u128::MAX >> 8;
 
 /// Decrypted bytes, which are wiped when their last user ends.
-pub(super) type Plain = Rc<Zeroizing<Vec<u8>>>;
+pub(super) type Plaintext = Rc<Zeroizing<Vec<u8>>>;
 
 /// A row that is stored in packs. Its serde form only estimates its size.
 pub(crate) trait Packed: Serialize + Sized {
@@ -52,7 +52,7 @@ pub(crate) trait Packed: Serialize + Sized {
     fn write_rest(&self, out: &mut Vec<u8>);
 
     /// Puts the row together again. `None` if these are not its parts.
-    fn read(shape: &[u8], rest: &[u8]) -> Option<Self>;
+    fn from_parts(shape: &[u8], rest: &[u8]) -> Option<Self>;
 }
 
 /// The tag that a key ends in.
@@ -67,7 +67,7 @@ pub(super) fn group_of(key: &Key) -> &[u8] {
 }
 
 /// The same key in another table, and with another tag of its bucket.
-pub(super) fn moved(key: &Key, table: Table, tag: u128) -> Key {
+pub(super) fn key_with_table_and_tag(key: &Key, table: Table, tag: u128) -> Key {
     let mut bytes = [group_of(key), &tag.to_be_bytes()[1..]].concat();
     bytes[0] = table.byte();
     Key::from_stored(bytes)
@@ -87,16 +87,16 @@ pub(super) fn bucket_end(tag: u128) -> u128 {
 #[derive(Clone)]
 pub(super) struct Member {
     pub(super) tag: u128,
-    bytes: Plain,
+    bytes: Plaintext,
     shape: Range<usize>,
     rest: Range<usize>,
 }
 
 impl Member {
-    pub(super) fn of<T: Packed>(tag: u128, row: &T) -> Self {
+    pub(super) fn encode<T: Packed>(tag: u128, row: &T) -> Self {
         // The parts are hardly longer than the serde form. A buffer that grew would leave plaintext
         // behind.
-        let mut bytes = Zeroizing::new(Vec::with_capacity(length_of(row) * 5 / 4));
+        let mut bytes = Zeroizing::new(Vec::with_capacity(encoded_len(row) * 5 / 4));
         row.write_shape(&mut bytes);
         let shape_end = bytes.len();
         row.write_rest(&mut bytes);
@@ -109,8 +109,8 @@ impl Member {
     }
 
     /// Decodes the row. `None` if it is not of this type.
-    pub(super) fn row<T: Packed>(&self) -> Option<T> {
-        T::read(self.shape(), self.rest())
+    pub(super) fn decode<T: Packed>(&self) -> Option<T> {
+        T::from_parts(self.shape(), self.rest())
     }
 
     /// What it adds to a pack that has its shape already.
@@ -131,14 +131,14 @@ impl Member {
 #[derive(Clone)]
 pub(super) struct Pack {
     /// The first tag that it covers.
-    pub(super) first: u128,
+    pub(super) first_tag: u128,
     /// In the order of their tags.
     pub(super) members: Vec<Member>,
 }
 
 impl Pack {
     /// `None` if this is no pack.
-    pub(super) fn decode(plain: &Plain) -> Option<Self> {
+    pub(super) fn decode(plain: &Plaintext) -> Option<Self> {
         let mut unread = plain.strip_prefix(&VERSION)?;
         let first = take_tag(&mut unread)?;
         let mut shapes = Vec::new();
@@ -161,17 +161,20 @@ impl Pack {
                 rest,
             });
         }
-        Some(Self { first, members })
+        Some(Self {
+            first_tag: first,
+            members,
+        })
     }
 
     /// Where the member with this tag is, or else where it belongs.
-    pub(super) fn place(&self, tag: u128) -> Result<usize, usize> {
+    pub(super) fn search(&self, tag: u128) -> Result<usize, usize> {
         self.members.binary_search_by_key(&tag, |member| member.tag)
     }
 
     /// Encodes it as packs that are small enough, and passes each one on with its last tag.
-    pub(super) fn cut(&self, last: u128, store: &mut impl FnMut(u128, &[u8])) {
-        cut(self.first, &self.members, last, store);
+    pub(super) fn encode_split(&self, last: u128, store: &mut impl FnMut(u128, &[u8])) {
+        encode_members(self.first_tag, &self.members, last, store);
     }
 }
 
@@ -183,7 +186,7 @@ fn take_tag(unread: &mut &[u8]) -> Option<u128> {
 /// Skips a part with a length prefix, and returns its range in `plain`, of which `unread` is the
 /// end.
 fn take_part_range(plain: &[u8], unread: &mut &[u8]) -> Option<Range<usize>> {
-    let length: usize = take_stored(unread)?;
+    let length: usize = decode_stored_prefix(unread)?;
     let start = plain.len() - unread.len();
     unread.split_off(..length)?;
     Some(start..start + length)
@@ -191,13 +194,18 @@ fn take_part_range(plain: &[u8], unread: &mut &[u8]) -> Option<Range<usize>> {
 
 /// Encodes the members that cover the tags from `first` to `last`, halving them until each pack is
 /// small enough.
-fn cut(first: u128, members: &[Member], last: u128, store: &mut impl FnMut(u128, &[u8])) {
-    let size_bytes = measure(members);
+fn encode_members(
+    first: u128,
+    members: &[Member],
+    last: u128,
+    store: &mut impl FnMut(u128, &[u8]),
+) {
+    let size_bytes = size_upper_bound(members);
     if size_bytes > PACK_MAX_BYTES && members.len() > 1 {
         let (lower, upper) = members.split_at(members.len() / 2);
         let bound = lower[lower.len() - 1].tag;
-        cut(first, lower, bound, store);
-        return cut(bound + 1, upper, last, store);
+        encode_members(first, lower, bound, store);
+        return encode_members(bound + 1, upper, last, store);
     }
 
     let mut plain = Zeroizing::new(Vec::with_capacity(size_bytes));
@@ -206,7 +214,7 @@ fn cut(first: u128, members: &[Member], last: u128, store: &mut impl FnMut(u128,
     let mut shapes = Vec::new();
     for member in members {
         plain.extend_from_slice(&member.tag.to_be_bytes());
-        let (number, new_shape) = number_of(member.shape(), &mut shapes);
+        let (number, new_shape) = intern_shape(member.shape(), &mut shapes);
         plain.push(u8::try_from(number).expect("a pack has room for fewer than 256 members"));
         if let Some(shape) = new_shape {
             push_part(&mut plain, shape);
@@ -217,17 +225,17 @@ fn cut(first: u128, members: &[Member], last: u128, store: &mut impl FnMut(u128,
 }
 
 fn push_part(plain: &mut Vec<u8>, part: &[u8]) {
-    append(&part.len(), plain);
+    encode_into(&part.len(), plain);
     plain.extend_from_slice(part);
 }
 
 /// An upper bound of the size of a pack of these members. Counting stops once that is too large.
-fn measure(members: &[Member]) -> usize {
+fn size_upper_bound(members: &[Member]) -> usize {
     let mut size_bytes = VERSION.len() + TAG_BYTES;
     let mut shapes = Vec::new();
     for member in members {
         size_bytes += member.size_bytes();
-        if let (_, Some(new_shape)) = number_of(member.shape(), &mut shapes) {
+        if let (_, Some(new_shape)) = intern_shape(member.shape(), &mut shapes) {
             size_bytes += LENGTH_MAX_BYTES + new_shape.len();
         }
         if size_bytes > PACK_MAX_BYTES {
@@ -238,7 +246,7 @@ fn measure(members: &[Member]) -> usize {
 }
 
 /// The number of a shape, and the shape itself if it is new.
-fn number_of<'p>(shape: &'p [u8], shapes: &mut Vec<&'p [u8]>) -> (usize, Option<&'p [u8]>) {
+fn intern_shape<'p>(shape: &'p [u8], shapes: &mut Vec<&'p [u8]>) -> (usize, Option<&'p [u8]>) {
     if let Some(number) = shapes.iter().position(|known| *known == shape) {
         return (number, None);
     }

@@ -14,13 +14,13 @@ pub struct StoredKey(#[serde(deserialize_with = "crate::model::codec::array")] B
 impl StoredKey {
     /// Copies a key for storing in a row.
     #[must_use]
-    pub fn keep(key: &SecretKey) -> Self {
+    pub fn from_key(key: &SecretKey) -> Self {
         Self(Box::new(*key.expose()))
     }
 
     /// Draws a key.
     pub fn random(rng: &mut dyn CryptoRng) -> Self {
-        Self::keep(&SecretKey::random(rng))
+        Self::from_key(&SecretKey::random(rng))
     }
 
     /// Copies secret bytes for storing in a row.

@@ -20,33 +20,33 @@ use crate::{
     },
 };
 
-type Read = fn(&Tx<'_>, &str) -> StoreResult<Option<Vec<u8>>>;
-type Adopt = fn(&mut Tx<'_>, &str, Option<&[u8]>) -> StepResult<()>;
+type ReadItem = fn(&Tx<'_>, &str) -> StoreResult<Option<Vec<u8>>>;
+type AdoptItem = fn(&mut Tx<'_>, &str, Option<&[u8]>) -> StepResult<()>;
 
 /// One kind of shared item. Its word and its rank are stored, so they never change.
-pub(crate) struct Sort {
+pub(crate) struct SharedKind {
     /// The first part of its items' names.
-    pub word: &'static str,
+    pub prefix: &'static str,
     /// Lower ranks are published and adopted first, so an item may depend on them.
     pub rank: u8,
     /// The ids of those that exist here.
     pub ids: fn(&Tx<'_>) -> StoreResult<Vec<String>>,
     /// An item's bytes, which are never empty, or `None` if it does not exist.
-    pub read: Read,
+    pub read: ReadItem,
     /// Makes an item equal to these bytes, with all that the command for it would do. An item that
     /// it refuses stays as it is, and is offered again at the next start.
-    pub adopt: Adopt,
+    pub adopt: AdoptItem,
 }
 
-impl Sort {
+impl SharedKind {
     /// Notes that this step adds, changes or removes an item.
-    pub(crate) fn changed(&self, tx: &mut Tx<'_>, id: &str) {
-        tx.shared.push(self.name(id));
+    pub(crate) fn note_changed(&self, tx: &mut Tx<'_>, id: &str) {
+        tx.changed_shared_items.push(self.item_name(id));
     }
 
     /// The name of the item with this id.
-    pub(crate) fn name(&self, id: &str) -> String {
-        format!("{}/{id}", self.word)
+    pub(crate) fn item_name(&self, id: &str) -> String {
+        format!("{}/{id}", self.prefix)
     }
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn decode<T: Coded>(bytes: &[u8]) -> StepResult<T> {
     let mut fields = bytes
         .strip_prefix(&T::VERSION.to_le_bytes())
         .ok_or(UNREADABLE)?;
-    codec::take_stored(&mut fields).ok_or(UNREADABLE)
+    codec::decode_stored_prefix(&mut fields).ok_or(UNREADABLE)
 }
 
 /// The error for an item that only a newer program can read.
@@ -71,7 +71,7 @@ pub type ChangedNames = Arc<OnceLock<Vec<String>>>;
 
 /// The row of a home that has run as a shard.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Membership {
+pub(crate) struct ShardMembership {
     pub shard: u8,
     /// Whether all records that it had before are marked for publishing.
     pub is_listed: bool,
@@ -79,25 +79,25 @@ pub(crate) struct Membership {
     pub after: Option<Vec<u8>>,
 }
 
-impl Coded for Membership {}
+impl Coded for ShardMembership {}
 
-impl Membership {
+impl ShardMembership {
     pub(crate) fn key() -> Key {
         Key::meta("shard")
     }
 }
 
 /// This home's shard, if it has run as one.
-pub(crate) fn shard(tx: &Tx<'_>) -> StoreResult<Option<u8>> {
-    let membership: Option<Membership> = tx.get(&Membership::key())?;
+pub(crate) fn load_shard(tx: &Tx<'_>) -> StoreResult<Option<u8>> {
+    let membership: Option<ShardMembership> = tx.get(&ShardMembership::key())?;
     Ok(membership.map(|membership| membership.shard))
 }
 
 /// An id with this home's shard as its last byte, by which any of the company's gateways finds its
 /// home.
-pub(crate) fn of_this_shard<Id: ShortId>(tx: &Tx<'_>, id: Id) -> StoreResult<Id> {
+pub(crate) fn with_shard_byte<Id: ShortId>(tx: &Tx<'_>, id: Id) -> StoreResult<Id> {
     let mut bytes: [u8; 16] = id.into();
-    if let Some(number) = shard(tx)? {
+    if let Some(number) = load_shard(tx)? {
         bytes[15] = number;
     }
     Ok(bytes.into())

@@ -19,24 +19,24 @@ const SHOWN_BITS: usize = 3 + 5 * (SHOWN_LETTERS - 1);
 
 /// What a shown id leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ShownRow {
+pub struct ShownIdRow {
     /// The relationship that the case belongs to.
     pub relationship: RelationshipId,
     /// The id on the wire.
     pub id: [u8; 16],
 }
 
-impl Coded for ShownRow {}
+impl Coded for ShownIdRow {}
 
 /// Enters an id that a peer chose into an index. Returns the id under which it is shown.
-pub(crate) fn enter(
+pub(crate) fn register(
     tx: &mut Tx<'_>,
     index: Key,
     relationship: RelationshipId,
     id: [u8; 16],
 ) -> StoreResult<[u8; 16]> {
     let short_form = |id| u128::from_be_bytes(id) >> (128 - SHOWN_BITS);
-    let prefix = index.clone().and(&id[..SHOWN_BITS / 8]);
+    let prefix = index.clone().join(&id[..SHOWN_BITS / 8]);
     let neighbours = tx.scan_raw(&prefix, None, usize::MAX)?;
     let is_taken = neighbours
         .iter()
@@ -47,6 +47,6 @@ pub(crate) fn enter(
         tx.rng.fill_bytes(&mut shown);
     }
 
-    tx.put(&index.and(&shown), &ShownRow { relationship, id });
+    tx.put(&index.join(&shown), &ShownIdRow { relationship, id });
     Ok(shown)
 }

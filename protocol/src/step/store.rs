@@ -77,11 +77,11 @@ pub trait View {
 
 /// How far the store's check has come since it was opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Counted {
+pub enum CheckProgress {
     /// It is not finished.
-    SoFar,
+    Unfinished,
     /// It has covered all that the last shutdown requires.
-    All,
+    Finished,
 }
 
 /// A store that can be read and written.
@@ -104,8 +104,8 @@ pub trait Store: View + Send {
     ///
     /// # Errors
     /// As [`Store::check`], at the end of the check or as soon as it finds damage.
-    fn count_on(&mut self) -> StoreResult<Counted> {
-        Ok(Counted::All)
+    fn continue_check(&mut self) -> StoreResult<CheckProgress> {
+        Ok(CheckProgress::Finished)
     }
 
     /// Bytes on the disk.

@@ -18,7 +18,7 @@ pub enum Sealing {
     /// Sealed and padded to a Padmé size, for rows that hold values.
     Padded,
     /// Sealed without padding.
-    Tight,
+    Unpadded,
     /// Stored as given, since the content is sealed already.
     Raw,
 }
@@ -47,7 +47,7 @@ macro_rules! tables {
 
             /// The table of a key.
             #[must_use]
-            pub fn of(key: &[u8]) -> Option<Self> {
+            pub fn from_key(key: &[u8]) -> Option<Self> {
                 match key.first()? { $( &$letter => Some(Self::$name), )* _ => None }
             }
         }
@@ -63,172 +63,172 @@ tables! {
     LongValues = b'B', Padded;
     /// The last version of a removed record, so that no version is reused. Also a record's version
     /// when it stopped being about a peer.
-    Tombstones = b'X', Tight;
+    Tombstones = b'X', Unpadded;
     /// Counts and the node's own state.
-    Meta = b'M', Tight;
+    Meta = b'M', Unpadded;
     /// Relationships: keys, names, addresses.
-    Relationships = b'P', Tight;
+    Relationships = b'P', Unpadded;
     /// The keys of gossip hints. They have their own table because all of them are read at each
     /// start.
-    HintKeys = b'h', Tight;
+    HintKeys = b'h', Unpadded;
     /// A relationship's state across restores: its first routes, the logs that ended, and where a
     /// new one begins.
-    Incarnations = b'i', Tight;
+    Incarnations = b'i', Unpadded;
     /// Petname to relationship.
-    Petnames = b'Y', Tight;
+    Petnames = b'Y', Unpadded;
     /// The account and the name that our side chose for a relationship, with a reverse index for
     /// each.
-    Chosen = b'=', Tight;
+    ChosenNames = b'=', Unpadded;
     /// Route to relationship.
-    Routes = b'N', Tight;
+    Routes = b'N', Unpadded;
     /// The position of our log to a peer.
-    OwnLogs = b'O', Tight;
+    OwnLogs = b'O', Unpadded;
     /// The position of a peer's log to us.
-    TheirLogs = b'T', Tight;
+    TheirLogs = b'T', Unpadded;
     /// Entries: header and signature (0), sealed body (1), sealed payload (2).
     Entries = b'L', Raw;
     /// The keys of entries: body (1), payload (2).
-    EntryKeys = b'K', Tight;
+    EntryKeys = b'K', Unpadded;
     /// Where a log is whole again, if a backup left out its older entries.
-    LogStarts = 0xb7, Tight;
+    LogStarts = 0xb7, Unpadded;
     /// Pairs of conflicting entries that prove a fork.
     ForkProofs = b'Z', Raw;
     /// Open grants, both ways.
-    Grants = b'G', Tight;
+    Grants = b'G', Unpadded;
     /// Ended grants, kept apart so that finding the open ones stays cheap.
-    EndedGrants = b'H', Tight;
+    EndedGrants = b'H', Unpadded;
     /// The shown id of a grant to its row.
-    GrantIds = b'g', Tight;
+    GrantIds = b'g', Unpadded;
     /// Field keys, ours and those lent to us.
-    FieldKeys = b'F', Tight;
+    FieldKeys = b'F', Unpadded;
     /// The grants that follow each selector of ours.
-    Followers = b'I', Tight;
+    Followers = b'I', Unpadded;
     /// Which grants let us read a selector.
-    Readable = b'E', Tight;
+    Readable = b'E', Unpadded;
     /// Cells that we hold.
     Cells = b'C', Raw;
     /// Fields whose newest version a follower does not have.
-    Due = b'D', Tight;
+    Due = b'D', Unpadded;
     /// Entries with a grant's payload that the peer has not received yet.
-    Flights = b'q', Tight;
+    Flights = b'q', Unpadded;
     /// The deadlines of cases and of unconfirmed pairings, in order of time.
-    Ends = b'e', Tight;
+    Deadlines = b'e', Unpadded;
     /// Open asks, both ways. Older releases also left ended asks here.
-    Asks = b'A', Tight;
+    Asks = b'A', Unpadded;
     /// Ended asks, kept apart so that counting the open ones stays cheap.
-    EndedAsks = b'S', Tight;
+    EndedAsks = b'S', Unpadded;
     /// The shown id of an ask to its row.
-    AskIds = b'a', Tight;
+    AskIds = b'a', Unpadded;
     /// Uses that are counted and not reported.
-    Uses = b'U', Tight;
+    Uses = b'U', Unpadded;
     /// Uses that were reported, both ways.
-    UseReports = b'u', Tight;
+    UseReports = b'u', Unpadded;
     /// Background jobs.
-    Jobs = b'J', Tight;
+    Jobs = b'J', Unpadded;
     /// Open and used invitations.
-    Invitations = b'v', Tight;
+    Invitations = b'v', Unpadded;
     /// The peers that a company has to dial, because they lack entries.
-    Waiting = b'W', Tight;
+    PeersToDial = b'W', Unpadded;
     /// Retired: a store with such rows is refused.
-    LogIds = b'l', Tight;
+    LogIds = b'l', Unpadded;
     /// Held grants that have ended by our clock alone, by peer and time, until the peer's head
     /// confirms the end.
-    Overdue = b'o', Tight;
+    Overdue = b'o', Unpadded;
     /// Digests of the last imported values of fields that were edited or removed since.
-    ImportDigests = b'b', Tight;
+    ImportDigests = b'b', Unpadded;
     /// The keys of the index in [`Table::IdentityPacks`], from a file's identifier or a natural key
     /// to its records.
-    Identities = b'd', Tight;
+    Identities = b'd', Unpadded;
     /// The time, files and counts of each import.
-    Imports = b'm', Tight;
+    Imports = b'm', Unpadded;
     /// What each page of an import wrote, for undoing it.
-    ImportPages = b'p', Tight;
+    ImportPages = b'p', Unpadded;
     /// Where our log names the versions that a grant lent once.
-    LentOnce = b'n', Tight;
+    LentOnce = b'n', Unpadded;
     /// Whom a company's record is about.
-    About = b'w', Tight;
+    RecordSubjects = b'w', Unpadded;
     /// The reverse index: the records about a peer, or about everybody, by kind.
-    Among = b'r', Tight;
+    RecordsBySubject = b'r', Unpadded;
     /// Suspended grants.
-    Suspended = b's', Tight;
+    Suspended = b's', Unpadded;
     /// The accepted terms that we announced to each peer, and the peer's signature for each grant.
-    Terms = b't', Tight;
+    Terms = b't', Unpadded;
     /// The kinds of entry that each side of a relationship has announced that it reads.
-    Vocabularies = b'0', Tight;
+    Capabilities = b'0', Unpadded;
     /// Entries of a peer that wait for an update of this program.
-    Backlogs = b'1', Tight;
+    Backlogs = b'1', Unpadded;
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
     /// Warnings about a peer that do not end the relationship, what it has used of its budgets (0),
     /// since when it says that it does not know us (1), and the sweeps of both sides (2).
-    Concerns = b'f', Tight;
+    Concerns = b'f', Unpadded;
     /// The session keys that a peer's restore replaced.
-    FormerKeys = b'j', Tight;
+    FormerKeys = b'j', Unpadded;
     /// The versions of ours that a grant lent once, with one row for each entry.
-    OnceVersions = b'c', Tight;
+    OnceVersions = b'c', Unpadded;
     /// The fields of our records that a company gave.
-    Gifts = b'y', Tight;
+    Gifts = b'y', Unpadded;
     /// Open cases of every type but grants and asks, by type and relationship.
-    Cases = b'3', Tight;
+    Cases = b'3', Unpadded;
     /// The same, once they are over.
-    EndedCases = b'4', Tight;
+    EndedCases = b'4', Unpadded;
     /// The shown ids of these.
-    CaseIds = b'5', Tight;
+    CaseIds = b'5', Unpadded;
     /// The keys and values that belong to rights requests.
     Rights = b'k', Padded;
     /// What the checks of a peer's domain showed (0), and which domain of ours we announced to a
     /// peer (1). The keys of our restores (2), and what may end a peer's pause (3). Earlier
     /// releases used 4.
-    Domains = b'8', Tight;
+    Domains = b'8', Unpadded;
     /// The asks that a rule answered.
-    Ruled = b'9', Tight;
+    AsksAnsweredByRules = b'9', Unpadded;
     /// The notices of breaches that we received.
-    Breaches = b'7', Tight;
+    Breaches = b'7', Unpadded;
     /// The person's assistants.
-    Agents = b'@', Tight;
+    Agents = b'@', Unpadded;
     /// The vault of each assistant's engine.
-    AgentVaults = b'$', Tight;
+    AgentVaults = b'$', Unpadded;
     /// The rows of these engines, sealed under their own vaults.
     AgentRows = b'#', Raw;
     /// Which given values count as our own: the giver of each gift, our decisions, and the values
     /// that answers held.
-    Acceptance = b'+', Tight;
+    Acceptance = b'+', Unpadded;
     /// A company's feed: its customers in the order of their last change. The keys hold all the
     /// data, so the rows are empty.
     Feed = b'>', Raw;
     /// Each customer's position in the feed.
-    Listed = b'<', Tight;
+    FeedPositions = b'<', Unpadded;
     /// What a company's customers did last, newest first.
-    Activity = b'?', Tight;
+    Activity = b'?', Unpadded;
     /// A company's systems that keep copies.
-    Systems = b'^', Tight;
+    Systems = b'^', Unpadded;
     /// Confirmations of purges that wait for these systems.
-    HeldPurges = b'~', Tight;
+    HeldPurges = b'~', Unpadded;
     /// What these systems gave for the answers to open rights requests.
     SystemParts = b'%', Padded;
     /// How a relationship began: the ask that waits for the end of its pairing, and the counter
     /// code that it came by. The boxes that it came through follow it (0).
-    Arrivals = b'Q', Tight;
+    Arrivals = b'Q', Unpadded;
     /// The URL of a company's mirror, and how far it has come.
     Mirror = b')', Padded;
     /// The keys of a company's gateway, by the hash of their secret.
-    ApiKeys = b'6', Tight;
+    ApiKeys = b'6', Unpadded;
     /// A company's counter codes, with their keys.
-    Codes = b'x', Tight;
+    Codes = b'x', Unpadded;
     /// Index from a counter code that we scanned to its relationships.
-    Scanned = b'[', Tight;
+    ScannedCodes = b'[', Unpadded;
     /// The files that a company downloaded. Each is followed by its people (0), and by when it is
     /// due for whom (1).
-    Downloads = b'z', Tight;
+    Downloads = b'z', Unpadded;
     /// What these files hold of each customer (0). At a lender, the selectors that a holder
     /// downloaded (1).
-    Downloaded = b'!', Tight;
+    Downloaded = b'!', Unpadded;
     /// The proposals of terms that are neither accepted nor declined.
-    AwaitedTerms = b']', Tight;
+    AwaitedTerms = b']', Unpadded;
     /// The relationships that use boxes, so that a start reads no others.
-    Boxed = b':', Tight;
+    PeersWithBoxes = b':', Unpadded;
     /// The boxes of a person's invitations, and of a company's counter.
-    PairingBoxes = b';', Tight;
+    PairingBoxes = b';', Unpadded;
     /// A person's wishes.
     Wishes = b'(', Padded;
     /// The offers that the user typed in for each, and its quotes from markets.
@@ -236,20 +236,20 @@ tables! {
     /// The standing offers of the companies that the user follows.
     FollowedOffers = b'.', Padded;
     /// A company's own offers and quotes.
-    Offers = b',', Tight;
+    Offers = b',', Unpadded;
     /// The indexes of these offers, and who chose them.
-    OfferIndex = b'/', Tight;
+    OfferIndex = b'/', Unpadded;
     /// What we last left at a market for each peer, and what we took from it there.
-    Postings = b'{', Tight;
+    Postings = b'{', Unpadded;
     /// The records of one kind with neighbouring tags, under the last tag that the pack covers.
     RecordPacks = b'&', Padded;
     /// The identities with neighbouring tags, likewise.
-    IdentityPacks = b'|', Tight;
+    IdentityPacks = b'|', Unpadded;
     /// The version of each of a company's shared items that this shard last agreed on.
-    Agreed = b'}', Tight;
+    Agreed = b'}', Unpadded;
     /// The shared items that this shard has changed since, in the order in which they are
     /// published.
-    Unpublished = b'_', Tight;
+    Unpublished = b'_', Unpadded;
     /// The name, size and key of each original file.
     Files = b'-', Padded;
     /// The parts of these files, sealed under their keys.
@@ -260,14 +260,14 @@ tables! {
     Messages = 0x8d, Padded;
     /// Each relationship's thread: whether it is muted or awaits an answer, and its counts of the
     /// day.
-    Threads = 0x8e, Tight;
+    Threads = 0x8e, Unpadded;
     /// The threads in the order in which they are listed. The keys hold all the data, so the rows
     /// are empty.
-    ThreadPlaces = 0x8f, Raw;
+    ThreadOrder = 0x8f, Raw;
     /// The logins of a company's employees.
-    Logins = 0x90, Tight;
+    Logins = 0x90, Unpadded;
     /// What each employee or key did about each customer.
-    Audit = 0x91, Tight;
+    Audit = 0x91, Unpadded;
     /// These lines by their time, for everybody and for each name. The keys hold all the data, so
     /// the rows are empty.
     AuditOrder = 0x92, Raw;
@@ -278,11 +278,11 @@ tables! {
     /// empty.
     CallEnds = 0xa1, Raw;
     /// The revocations that each peer has not confirmed.
-    Recalls = 0xb0, Tight;
+    Recalls = 0xb0, Unpadded;
     /// The peers that have not synced since a market lost our box for them.
-    LostBoxes = 0xb1, Tight;
+    ListLostBoxes = 0xb1, Unpadded;
     /// The totals of the uses that each peer has reported.
-    UseTotals = 0xb8, Tight;
+    ReadUseTotals = 0xb8, Unpadded;
 }
 
 impl Table {
@@ -310,7 +310,7 @@ impl Key {
         Self(vec![table.byte(), bucket])
     }
 
-    fn of(table: Table, parts: &[&[u8]]) -> Self {
+    fn from_parts(table: Table, parts: &[&[u8]]) -> Self {
         let mut bytes = Vec::with_capacity(1 + parts.iter().map(|part| part.len()).sum::<usize>());
         bytes.push(table.byte());
         for part in parts {
@@ -333,7 +333,7 @@ impl Key {
 
     /// This key with more bytes behind it.
     #[must_use]
-    pub fn and(mut self, bytes: &[u8]) -> Self {
+    pub fn join(mut self, bytes: &[u8]) -> Self {
         self.0.extend_from_slice(bytes);
         self
     }
@@ -359,7 +359,7 @@ impl Key {
     /// The sixteen bytes that start at `offset` after the table byte, or zeros if the key is too
     /// short. Prefer an accessor that names the part.
     #[must_use]
-    pub fn sixteen(&self, offset: usize) -> [u8; 16] {
+    pub fn id_at(&self, offset: usize) -> [u8; 16] {
         let mut bytes = [0; 16];
         if let Some(found) = self.0.get(1 + offset..17 + offset) {
             bytes.copy_from_slice(found);
@@ -368,14 +368,14 @@ impl Key {
     }
 
     /// The selector's index, in a key of the tables of field keys or due fields.
-    pub(crate) fn selector(&self) -> u16 {
+    pub(crate) fn selector_index(&self) -> u16 {
         u16::from_be_bytes([self.0[17], self.0[18]])
     }
 
     /// The big-endian number in the eight bytes that start at `offset` after the table byte, or 0
     /// if the key is too short.
     #[must_use]
-    pub fn number(&self, offset: usize) -> u64 {
+    pub fn u64_at(&self, offset: usize) -> u64 {
         self.0
             .get(1 + offset..9 + offset)
             .and_then(|bytes| bytes.try_into().ok())
@@ -388,19 +388,19 @@ impl Key {
     /// The id or tag that a key starts with.
     #[must_use]
     pub fn first_id(&self) -> [u8; 16] {
-        self.sixteen(0)
+        self.id_at(0)
     }
 
     /// The second id of a key that starts with two, such as the grant in [`Key::grant`].
     #[must_use]
     pub fn second_id(&self) -> [u8; 16] {
-        self.sixteen(16)
+        self.id_at(16)
     }
 
     /// The third id of a key that starts with three, such as the grant in [`Key::readable`].
     #[must_use]
     pub fn third_id(&self) -> [u8; 16] {
-        self.sixteen(32)
+        self.id_at(32)
     }
 
     /// The relationship that a key starts with.
@@ -424,50 +424,50 @@ impl Key {
     /// The sequence in a key that starts with a log, such as [`Key::entry`] or [`Key::flight`].
     #[must_use]
     pub fn sequence(&self) -> u64 {
-        self.number(16)
+        self.u64_at(16)
     }
 
-    /// The record's tag in a [`Key::among`].
+    /// The record's tag in a [`Key::record_about`].
     #[must_use]
     pub fn indexed_record_tag(&self) -> [u8; 16] {
-        self.sixteen(24)
+        self.id_at(24)
     }
 
-    /// The key of the record that a [`Key::among`] points to.
+    /// The key of the record that a [`Key::record_about`] points to.
     #[must_use]
     pub fn indexed_record_key(&self) -> Self {
-        let kind = self.number(16).to_be_bytes();
+        let kind = self.u64_at(16).to_be_bytes();
         Self::record(kind, self.indexed_record_tag())
     }
 
     /// The record's pseudonym in a [`Key::cell`].
     #[must_use]
     pub fn cell_pseudonym(&self) -> Pseudonym {
-        self.sixteen(18).into()
+        self.id_at(18).into()
     }
 
-    /// The time in a [`Key::end`] or a [`Key::call_end`].
+    /// The time in a [`Key::deadline`] or a [`Key::call_end`].
     #[must_use]
     pub fn deadline_at(&self) -> Timestamp {
-        Timestamp::from_millis(self.number(1))
+        Timestamp::from_millis(self.u64_at(1))
     }
 
-    /// The id of the case in a [`Key::end`].
+    /// The id of the case in a [`Key::deadline`].
     #[must_use]
     pub fn deadline_case_id(&self) -> [u8; 16] {
-        self.sixteen(9)
+        self.id_at(9)
     }
 
     /// The time in a [`Key::download_due`].
     #[must_use]
     pub fn due_at(&self) -> Timestamp {
-        Timestamp::from_millis(self.number(17))
+        Timestamp::from_millis(self.u64_at(17))
     }
 
     /// The position in a [`Key::feed`].
     #[must_use]
     pub fn feed_position(&self) -> u64 {
-        self.number(1)
+        self.u64_at(1)
     }
 }
 
@@ -491,7 +491,7 @@ macro_rules! keys {
                 #[doc = concat!("A key or a prefix in [`Table::", stringify!($table), "`].")]
                 #[must_use]
                 pub fn $name($($argument: $type),*) -> Self {
-                    Self::of(Table::$table, &[$($part),*])
+                    Self::from_parts(Table::$table, &[$($part),*])
                 }
             )*
         }
@@ -520,13 +520,13 @@ keys! {
     tombstone(record: [u8; 16]) = Tombstones[&record];
     /// The record's last version from the time when it was about another peer.
     last_about_another(record: [u8; 16]) = Tombstones[&record, &[1]];
-    brought(record: [u8; 16]) = ImportDigests[&record];
+    import_digests(record: [u8; 16]) = ImportDigests[&record];
     gift(record: [u8; 16], field: [u8; 8]) = Gifts[&record, &field];
     gifts_of(record: [u8; 16]) = Gifts[&record];
     /// The peer that gave this gift.
     giver(grant: Scoped<GrantId>) = Acceptance[grant.as_bytes()];
     /// The digest of the value that an answer to a rights request held for this field.
-    answered(record: [u8; 16], field: [u8; 8]) = Acceptance[&record, &field];
+    answered_value(record: [u8; 16], field: [u8; 8]) = Acceptance[&record, &field];
     /// The prefix of all decisions, so that they can be listed.
     decisions() = Acceptance[&[0; 16]];
     /// Whether the person accepts what a giver gives of a kind.
@@ -539,17 +539,17 @@ keys! {
     import_page(id: ImportId, page: u32) =
         ImportPages[id.as_bytes(), &(u32::MAX - page).to_be_bytes()];
     import_pages_of(id: ImportId) = ImportPages[id.as_bytes()];
-    about(record: [u8; 16]) = About[&record];
+    record_subject(record: [u8; 16]) = RecordSubjects[&record];
     /// All records about a peer.
-    all_among(peer: RelationshipId) = Among[peer.as_bytes()];
+    records_about(peer: RelationshipId) = RecordsBySubject[peer.as_bytes()];
     /// All records about everybody.
-    among_everybody() = Among[&[0; 16]];
+    records_about_everybody() = RecordsBySubject[&[0; 16]];
     /// The records of a kind about a peer, or about everybody if `peer` is `None`.
-    kind_among(peer: Option<RelationshipId>, kind: [u8; 8]) =
-        Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind];
+    records_of_kind_about(peer: Option<RelationshipId>, kind: [u8; 8]) =
+        RecordsBySubject[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind];
     /// One record about a peer, or about everybody if `peer` is `None`.
-    among(peer: Option<RelationshipId>, kind: [u8; 8], record: [u8; 16]) =
-        Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind, &record];
+    record_about(peer: Option<RelationshipId>, kind: [u8; 8], record: [u8; 16]) =
+        RecordsBySubject[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind, &record];
     /// A single row with a fixed name.
     meta(name: &str) = Meta[&[0], name.as_bytes()];
 
@@ -564,7 +564,7 @@ keys! {
     former_keys(id: RelationshipId) = FormerKeys[id.as_bytes()];
     incarnation(id: RelationshipId) = Incarnations[id.as_bytes()];
     petname(tag: [u8; 16]) = Petnames[&tag];
-    chosen(id: RelationshipId) = Chosen[id.as_bytes()];
+    chosen_names(id: RelationshipId) = ChosenNames[id.as_bytes()];
     route(id: RouteId) = Routes[id.as_bytes()];
     own_log(id: RelationshipId) = OwnLogs[id.as_bytes()];
     their_log(id: RelationshipId) = TheirLogs[id.as_bytes()];
@@ -576,18 +576,18 @@ keys! {
     log_start(log: Scoped<LogId>) = LogStarts[log.as_bytes()];
     fork_proof(log: Scoped<LogId>, sequence: u64) =
         ForkProofs[log.as_bytes(), &sequence.to_be_bytes()];
-    waiting(id: RelationshipId) = Waiting[id.as_bytes()];
-    vocabulary(id: RelationshipId) = Vocabularies[id.as_bytes()];
+    peer_to_dial(id: RelationshipId) = PeersToDial[id.as_bytes()];
+    capabilities(id: RelationshipId) = Capabilities[id.as_bytes()];
     backlog(id: RelationshipId) = Backlogs[id.as_bytes()];
     backlog_payload(id: RelationshipId, sequence: u64) =
         BacklogPayloads[id.as_bytes(), &sequence.to_be_bytes()];
     concerns(id: RelationshipId) = Concerns[id.as_bytes()];
     budgets(id: RelationshipId) = Concerns[id.as_bytes(), &[0]];
     /// Since when the peer says that it does not know us.
-    denied(id: RelationshipId) = Concerns[id.as_bytes(), &[1]];
+    unrecognised(id: RelationshipId) = Concerns[id.as_bytes(), &[1]];
     sweeps(id: RelationshipId) = Concerns[id.as_bytes(), &[2]];
     recalls(id: RelationshipId) = Recalls[id.as_bytes()];
-    lost_box(id: RelationshipId) = LostBoxes[id.as_bytes()];
+    lost_box(id: RelationshipId) = ListLostBoxes[id.as_bytes()];
 
     // Lending.
     grant(relationship: RelationshipId, grant: GrantId) =
@@ -598,7 +598,7 @@ keys! {
     suspended(relationship: RelationshipId, grant: GrantId) =
         Suspended[relationship.as_bytes(), grant.as_bytes()];
     all_suspended(relationship: RelationshipId) = Suspended[relationship.as_bytes()];
-    grant_id(grant: GrantId) = GrantIds[grant.as_bytes()];
+    shown_grant_id(grant: GrantId) = GrantIds[grant.as_bytes()];
     field_key(grant: Scoped<GrantId>, selector: u16, epoch: u32) =
         FieldKeys[grant.as_bytes(), &selector.to_be_bytes(), &epoch.to_be_bytes()];
     field_keys_of(grant: Scoped<GrantId>, selector: u16) =
@@ -628,8 +628,8 @@ keys! {
     flight(log: LogId, sequence: u64) = Flights[log.as_bytes(), &sequence.to_be_bytes()];
     flights_of(log: LogId) = Flights[log.as_bytes()];
     /// All deadlines share one bucket, so that they sort by time.
-    end(at: Timestamp, relationship: RelationshipId, id: impl Into<[u8; 16]>) =
-        Ends[&[0], &at.as_millis().to_be_bytes(), &id.into(), relationship.as_bytes()];
+    deadline(at: Timestamp, relationship: RelationshipId, id: impl Into<[u8; 16]>) =
+        Deadlines[&[0], &at.as_millis().to_be_bytes(), &id.into(), relationship.as_bytes()];
     overdue(relationship: RelationshipId, at: Timestamp, grant: GrantId) =
         Overdue[relationship.as_bytes(), &at.as_millis().to_be_bytes(), grant.as_bytes()];
     overdue_of(relationship: RelationshipId) = Overdue[relationship.as_bytes()];
@@ -647,30 +647,30 @@ keys! {
     use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
     use_reports_in(relationship: RelationshipId, log: LogId, sequence: u64) =
         UseReports[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes()];
-    use_totals(relationship: RelationshipId) = UseTotals[relationship.as_bytes()];
+    use_totals(relationship: RelationshipId) = ReadUseTotals[relationship.as_bytes()];
     job(id: [u8; 16]) = Jobs[&id];
     invitation(id: InvitationId) = Invitations[id.as_bytes()];
-    boxed(id: RelationshipId) = Boxed[id.as_bytes()];
+    peer_with_boxes(id: RelationshipId) = PeersWithBoxes[id.as_bytes()];
     postings(id: RelationshipId) = Postings[id.as_bytes()];
     pairing_boxes(id: InvitationId) = PairingBoxes[id.as_bytes()];
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
     /// The counter's boxes through which the relationship began.
     counter_boxes(id: RelationshipId) = Arrivals[id.as_bytes(), &[0]];
     code(id: CodeId) = Codes[id.as_bytes()];
-    scanned(tag: [u8; 16]) = Scanned[&tag];
+    scanned_code(tag: [u8; 16]) = ScannedCodes[&tag];
 
     // A company's feed and systems.
     feed(position: u64, person: RelationshipId) =
         Feed[&[0], &position.to_be_bytes(), person.as_bytes()];
-    listed(person: RelationshipId) = Listed[person.as_bytes()];
+    feed_position_of(person: RelationshipId) = FeedPositions[person.as_bytes()];
     /// What the customer did last. It sorts directly after their position in the feed.
-    last_deed(person: RelationshipId) = Listed[person.as_bytes(), &[0]];
+    last_activity(person: RelationshipId) = FeedPositions[person.as_bytes(), &[0]];
     activity(number: u64) = Activity[&[0], &(u64::MAX - number).to_be_bytes()];
     system(name: [u8; 16]) = Systems[&name];
     api_key(hash: [u8; 32]) = ApiKeys[&hash];
     call(id: [u8; 16]) = Calls[&id];
     /// How many bytes the stored calls of one API key take.
-    calls_taken(key: [u8; 16]) = Calls[&key, &[0]];
+    calls_size(key: [u8; 16]) = Calls[&key, &[0]];
     call_end(at: Timestamp, id: [u8; 16]) = CallEnds[&[0], &at.as_millis().to_be_bytes(), &id];
     held_purges_of(person: RelationshipId) = HeldPurges[person.as_bytes()];
     system_parts_of(person: RelationshipId, request: [u8; 16]) =
@@ -689,13 +689,13 @@ keys! {
     messages_of(peer: RelationshipId) = Messages[peer.as_bytes()];
     thread(peer: RelationshipId) = Threads[peer.as_bytes()];
     /// Threads that await an answer sort first, and within each group the newest.
-    thread_place(awaits_answer: bool, position: u64, peer: RelationshipId) =
-        ThreadPlaces[
+    thread_order(awaits_answer: bool, position: u64, peer: RelationshipId) =
+        ThreadOrder[
             &[0, u8::from(!awaits_answer)],
             &(u64::MAX - position).to_be_bytes(),
             peer.as_bytes()
         ];
-    awaiting_threads() = ThreadPlaces[&[0, 0]];
+    awaiting_threads() = ThreadOrder[&[0, 0]];
 
     // Employees.
     login(id: [u8; 16]) = Logins[&id];

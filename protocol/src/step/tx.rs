@@ -13,28 +13,28 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_behind};
+use allod_crypto::{Domain, Padding, Vault, Zeroizing, hmac16, open, seal_with_prefix};
 use rand_core::CryptoRng;
 
 use self::packs::OpenPacks;
-pub(crate) use self::scans::prefixes;
+pub(crate) use self::scans::id_prefixes;
 use crate::{
     model::{
-        audit::Noted,
+        audit::PendingAudit,
         codec::Coded,
         id::{AskId, GrantId, InvitationId, RelationshipId},
         limit::Limit,
         limits::LIGHT_ROWS_BYTES,
-        market::IntentId,
+        market::WishId,
         path::{FieldName, Kind, RecordPath, Selector},
         refusal::Refusal,
         time::{Now, Timestamp},
         value::Value,
     },
     step::{
-        answer::{AnyOutput, FieldView, Gone, Ticket, WatchEvent, Written},
+        answer::{AnyOutput, FieldView, RecordRemoval, Ticket, WatchEvent, WrittenField},
         effect::Effect,
-        pack::Plain,
+        pack::Plaintext,
         store::{Batch, Overlay, StoreFault, StoreResult, View},
         table::{Key, Sealing, Table},
     },
@@ -104,11 +104,11 @@ pub enum Note {
     /// Something is due at this time.
     Deadline(Timestamp),
     /// The peer asked for something.
-    Asked(RelationshipId, AskId),
+    AskReceived(RelationshipId, AskId),
     /// The peer confirmed the pairing.
-    Confirmed(RelationshipId),
+    PairingConfirmed(RelationshipId),
     /// The peer sent a new profile.
-    Described(RelationshipId),
+    ProfileReceived(RelationshipId),
     /// The key of its hints may have changed.
     Rekeyed(RelationshipId),
     /// A pause has reached its end sooner than planned.
@@ -121,15 +121,15 @@ pub enum Note {
     /// our entries.
     Ended(RelationshipId),
     /// The recall for this peer has changed, or the routes that it can take.
-    Recall(RelationshipId),
+    RecallChanged(RelationshipId),
     /// This peer has ended the pause that followed our restore.
-    Believed(RelationshipId),
+    PauseLifted(RelationshipId),
     /// One of our limits was reached, by this peer if it is known.
-    Reached(Limit, Option<RelationshipId>),
+    LimitReached(Limit, Option<RelationshipId>),
     /// Something may be due for this wish.
-    Wish(IntentId),
+    WishDue(WishId),
     /// A choice no longer wants this invitation.
-    Uninvited(InvitationId),
+    InvitationDropped(InvitationId),
     /// The peer answered a live read. The value has no path yet, and a forged one counts only if a
     /// read waits for it.
     Served {
@@ -162,52 +162,52 @@ pub struct Tx<'a> {
     pub now: Now,
     batch: Batch,
     effects: Vec<Effect>,
-    touched: BTreeSet<RelationshipId>,
+    peers_with_news: BTreeSet<RelationshipId>,
     erased: Vec<RelationshipId>,
     started_job: bool,
     notes: Vec<Note>,
     /// Fields of ours that a peer's entry changed. Their followers are notified at the end of the
     /// step.
-    pub(crate) received: Vec<Written>,
+    pub(crate) received_fields: Vec<WrittenField>,
     /// What a task removed of our records. The engine notifies their followers and shreds the old
     /// bytes.
-    pub(crate) removed: Vec<Gone>,
+    pub(crate) removed_records: Vec<RecordRemoval>,
     /// The grants for which a task made something due. The engine sends it.
-    pub(crate) marked: BTreeSet<(RelationshipId, GrantId)>,
+    pub(crate) due_grants: BTreeSet<(RelationshipId, GrantId)>,
     /// What it changed of our records, for the search index.
-    pub(crate) changed: Vec<RecordChange>,
+    pub(crate) changed_records: Vec<RecordChange>,
     /// The names of the company's shared items that it changed.
-    pub(crate) shared: Vec<String>,
+    pub(crate) changed_shared_items: Vec<String>,
     /// The names of the shared items that it took from another shard.
-    pub(crate) adopted: Vec<String>,
+    pub(crate) adopted_shared_items: Vec<String>,
     /// Where its caller learns which shared items it changed.
     pub(crate) changed_names: Option<Arc<OnceLock<Vec<String>>>>,
     /// Who gave its command, and what they did.
-    pub(crate) audit: Noted,
+    pub(crate) audit: PendingAudit,
     /// Plaintext of committed rows that this step read.
-    stood: InClear,
+    committed_cache: PlaintextCache,
     /// Plaintext of rows that this step wrote.
-    wrote: InClear,
+    written_cache: PlaintextCache,
     packs: OpenPacks,
     heavy_bytes: Cell<usize>,
     /// Caches whether this is a company's home, which is checked for every record that is sent.
-    pub(crate) companys: OnceCell<bool>,
+    pub(crate) is_company_cache: OnceCell<bool>,
 }
 
 /// A cache of decrypted rows, since a step reads the same few repeatedly. It is wiped when the step
 /// ends.
 #[derive(Default)]
-struct InClear(RefCell<BTreeMap<Vec<u8>, Plain>>);
+struct PlaintextCache(RefCell<BTreeMap<Vec<u8>, Plaintext>>);
 
-impl InClear {
+impl PlaintextCache {
     /// A long step caches only its first rows.
     const ROWS_MAX: usize = 32;
 
-    fn read(&self, key: &Key) -> Option<Plain> {
+    fn get(&self, key: &Key) -> Option<Plaintext> {
         self.0.borrow().get(key.as_bytes()).cloned()
     }
 
-    fn keep(&self, key: &Key, plain: Plain) {
+    fn insert(&self, key: &Key, plain: Plaintext) {
         let mut rows = self.0.borrow_mut();
         if let Some(former) = rows.get_mut(key.as_bytes()) {
             *former = plain;
@@ -216,7 +216,7 @@ impl InClear {
         }
     }
 
-    fn forget(&self, key: &Key) {
+    fn remove(&self, key: &Key) {
         self.0.borrow_mut().remove(key.as_bytes());
     }
 }
@@ -231,23 +231,23 @@ impl<'a> Tx<'a> {
             now,
             batch: Batch::new(),
             effects: Vec::new(),
-            touched: BTreeSet::new(),
-            received: Vec::new(),
-            removed: Vec::new(),
-            marked: BTreeSet::new(),
-            changed: Vec::new(),
-            shared: Vec::new(),
-            adopted: Vec::new(),
+            peers_with_news: BTreeSet::new(),
+            received_fields: Vec::new(),
+            removed_records: Vec::new(),
+            due_grants: BTreeSet::new(),
+            changed_records: Vec::new(),
+            changed_shared_items: Vec::new(),
+            adopted_shared_items: Vec::new(),
             changed_names: None,
-            audit: Noted::default(),
+            audit: PendingAudit::default(),
             erased: Vec::new(),
             started_job: false,
             notes: Vec::new(),
-            stood: InClear::default(),
-            wrote: InClear::default(),
+            committed_cache: PlaintextCache::default(),
+            written_cache: PlaintextCache::default(),
             packs: OpenPacks::default(),
             heavy_bytes: Cell::new(0),
-            companys: OnceCell::new(),
+            is_company_cache: OnceCell::new(),
         }
     }
 
@@ -260,7 +260,7 @@ impl<'a> Tx<'a> {
 
     /// Runs a part of the step. If the part fails, its writes and effects are undone and the step
     /// can continue.
-    pub(crate) fn attempt<T>(
+    pub(crate) fn with_savepoint<T>(
         &mut self,
         part: impl FnOnce(&mut Self) -> StepResult<T>,
     ) -> StepResult<T> {
@@ -275,14 +275,14 @@ impl<'a> Tx<'a> {
             self.batch = batch;
             self.effects.truncate(effect_count);
             self.notes.truncate(note_count);
-            self.wrote = InClear::default();
+            self.written_cache = PlaintextCache::default();
         }
         result
     }
 
     /// Takes the relationships that have something new to send since the last call.
-    pub(crate) fn take_touched(&mut self) -> BTreeSet<RelationshipId> {
-        std::mem::take(&mut self.touched)
+    pub(crate) fn take_peers_with_news(&mut self) -> BTreeSet<RelationshipId> {
+        std::mem::take(&mut self.peers_with_news)
     }
 
     /// Leaves a note for the engine.
@@ -296,8 +296,9 @@ impl<'a> Tx<'a> {
     }
 
     /// Notes that a record has changed.
-    pub(crate) fn note_changed(&mut self, record: &RecordPath) {
-        self.changed.push(RecordChange::Record(record.clone()));
+    pub(crate) fn note_record_changed(&mut self, record: &RecordPath) {
+        self.changed_records
+            .push(RecordChange::Record(record.clone()));
     }
 
     /// Notes that this step stored a job.
@@ -314,7 +315,7 @@ impl<'a> Tx<'a> {
     /// The number of keys and the approximate number of bytes written so far, for checking whether
     /// a part of the step wrote anything.
     #[must_use]
-    pub fn written(&self) -> (usize, usize) {
+    pub fn write_totals(&self) -> (usize, usize) {
         (self.written_key_count(), self.written_bytes())
     }
 
@@ -337,7 +338,7 @@ impl<'a> Tx<'a> {
         self.heavy_bytes.get()
     }
 
-    fn weigh(&self, bytes: usize) {
+    fn count_heavy_bytes(&self, bytes: usize) {
         let excess = bytes.saturating_sub(LIGHT_ROWS_BYTES);
         self.heavy_bytes
             .update(|heavy| heavy.saturating_add(excess));
@@ -363,25 +364,25 @@ impl<'a> Tx<'a> {
     }
 
     /// Queues an effect for after the commit.
-    pub fn effect(&mut self, effect: Effect) {
+    pub fn push_effect(&mut self, effect: Effect) {
         self.effects.push(effect);
     }
 
     /// Answers a command after the commit.
     pub fn reply(&mut self, ticket: Ticket, output: Result<AnyOutput, Refusal>) {
-        self.effect(Effect::Reply {
+        self.push_effect(Effect::Reply {
             ticket,
             outcome: output.map(|output| (output, Vec::new())),
         });
     }
 
     /// Notifies watchers after the commit.
-    pub fn happened(&mut self, event: WatchEvent) {
-        self.effect(Effect::Happened(event));
+    pub fn notify_watchers(&mut self, event: WatchEvent) {
+        self.push_effect(Effect::Notify(event));
     }
 
     /// Notes that a pending relationship was erased, so that the engine drops it from memory.
-    pub fn erased(&mut self, relationship: RelationshipId) {
+    pub fn note_erased(&mut self, relationship: RelationshipId) {
         self.erased.push(relationship);
     }
 
@@ -391,8 +392,8 @@ impl<'a> Tx<'a> {
     }
 
     /// Notes that a relationship has something new to send.
-    pub fn touch(&mut self, relationship: RelationshipId) {
-        self.touched.insert(relationship);
+    pub fn note_has_news(&mut self, relationship: RelationshipId) {
+        self.peers_with_news.insert(relationship);
     }
 
     /// Reads a row.
@@ -400,19 +401,19 @@ impl<'a> Tx<'a> {
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
     pub fn get<T: Coded>(&self, key: &Key) -> StoreResult<Option<T>> {
-        let Some(plain) = self.opened(key)? else {
+        let Some(plain) = self.plaintext(key)? else {
             return Ok(None);
         };
-        self.weigh(plain.len());
+        self.count_heavy_bytes(plain.len());
         decode(key.as_bytes(), &plain).map(Some)
     }
 
     /// A row's plaintext, including this step's writes.
-    fn opened(&self, key: &Key) -> StoreResult<Option<Plain>> {
+    fn plaintext(&self, key: &Key) -> StoreResult<Option<Plaintext>> {
         match self.batch.written(key.as_bytes()) {
-            None => self.opened_before(key),
+            None => self.committed_plaintext(key),
             Some(None) => Ok(None),
-            Some(Some(stored)) => match self.wrote.read(key) {
+            Some(Some(stored)) => match self.written_cache.get(key) {
                 Some(cached) => Ok(Some(cached)),
                 None => self.open(key, stored).map(Some),
             },
@@ -423,15 +424,15 @@ impl<'a> Tx<'a> {
     ///
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
-    pub fn before<T: Coded>(&self, key: &Key) -> StoreResult<Option<T>> {
-        self.opened_before(key)?
+    pub fn get_committed<T: Coded>(&self, key: &Key) -> StoreResult<Option<T>> {
+        self.committed_plaintext(key)?
             .map(|plain| decode(key.as_bytes(), &plain))
             .transpose()
     }
 
     /// A row's plaintext as it was before this step.
-    fn opened_before(&self, key: &Key) -> StoreResult<Option<Plain>> {
-        if let Some(plain) = self.stood.read(key) {
+    fn committed_plaintext(&self, key: &Key) -> StoreResult<Option<Plaintext>> {
+        if let Some(plain) = self.committed_cache.get(key) {
             return Ok(Some(plain));
         }
         let Some(stored) = self.view.get(key.as_bytes())? else {
@@ -439,13 +440,13 @@ impl<'a> Tx<'a> {
         };
 
         let plain = self.open(key, &stored)?;
-        self.stood.keep(key, Rc::clone(&plain));
+        self.committed_cache.insert(key, Rc::clone(&plain));
         Ok(Some(plain))
     }
 
     /// Whether this step changed a sealed row's plaintext. Resealing does not.
     pub(crate) fn is_changed(&self, key: &Key) -> StoreResult<bool> {
-        Ok(self.opened(key)? != self.opened_before(key)?)
+        Ok(self.plaintext(key)? != self.committed_plaintext(key)?)
     }
 
     /// The keys that this step writes, each with `true` for a put and `false` for a deletion.
@@ -471,19 +472,19 @@ impl<'a> Tx<'a> {
     }
 
     fn put_encoded(&mut self, key: &Key, plain: Zeroizing<Vec<u8>>) {
-        self.weigh(plain.len());
-        self.seal(key, &plain);
-        self.wrote.keep(key, Rc::new(plain));
+        self.count_heavy_bytes(plain.len());
+        self.seal_and_put(key, &plain);
+        self.written_cache.insert(key, Rc::new(plain));
     }
 
-    fn seal(&mut self, key: &Key, plain: &[u8]) {
+    fn seal_and_put(&mut self, key: &Key, plain: &[u8]) {
         let stored = seal_row(self.vault, key.as_bytes(), plain, self.rng);
         self.batch.put(key.as_bytes().to_vec(), stored);
     }
 
     /// Writes a row as it is.
     pub fn put_raw(&mut self, key: &Key, stored: Vec<u8>) {
-        self.wrote.forget(key);
+        self.written_cache.remove(key);
         self.batch.put(key.as_bytes().to_vec(), stored);
     }
 
@@ -494,13 +495,13 @@ impl<'a> Tx<'a> {
 
     /// Removes all rows under a prefix.
     pub(crate) fn delete_all(&mut self, prefix: &Key) -> StoreResult<()> {
-        for key in self.keys(prefix)? {
+        for key in self.scan_keys(prefix)? {
             self.delete(&key);
         }
         Ok(())
     }
 
-    fn open(&self, key: &Key, stored: &[u8]) -> StoreResult<Plain> {
+    fn open(&self, key: &Key, stored: &[u8]) -> StoreResult<Plaintext> {
         open_row(self.vault, key.as_bytes(), stored).map(|(_, plain)| Rc::new(plain))
     }
 
@@ -512,7 +513,7 @@ impl<'a> Tx<'a> {
         if generation == bucket.generation() {
             return Ok(false);
         }
-        self.seal(key, &plain);
+        self.seal_and_put(key, &plain);
         Ok(true)
     }
 
@@ -539,13 +540,13 @@ impl<'a> Tx<'a> {
     /// The blinded name of a kind.
     #[must_use]
     pub fn kind_tag(&self, kind: &Kind) -> [u8; 8] {
-        first_half(self.tag(b"kind", kind.as_str()))
+        truncate_tag(self.tag(b"kind", kind.as_str()))
     }
 
     /// The blinded name of a field.
     #[must_use]
     pub(crate) fn field_tag(&self, field: &FieldName) -> [u8; 8] {
-        first_half(self.tag(b"field", field.as_str()))
+        truncate_tag(self.tag(b"field", field.as_str()))
     }
 
     /// The blinded form of a selector.
@@ -594,7 +595,7 @@ impl<'a> Tx<'a> {
     #[must_use]
     pub(crate) fn value_tag(&self, value: &Value) -> [u8; 8] {
         let plain = Zeroizing::new(value.encode());
-        first_half(hmac16(self.vault.index_key(), &[b"value", &[0], &plain]))
+        truncate_tag(hmac16(self.vault.index_key(), &[b"value", &[0], &plain]))
     }
 
     /// The blinded form of a record's identifier. `within` separates equal identifiers in rows
@@ -614,15 +615,15 @@ impl<'a> Tx<'a> {
     }
 }
 
-fn first_half(tag: [u8; 16]) -> [u8; 8] {
+fn truncate_tag(tag: [u8; 16]) -> [u8; 8] {
     let (half, _) = tag
         .split_first_chunk::<8>()
         .expect("sixteen bytes hold eight");
     *half
 }
 
-fn padding_of(key: &[u8]) -> Padding {
-    match Table::of(key).map(Table::sealing) {
+fn padding_for(key: &[u8]) -> Padding {
+    match Table::from_key(key).map(Table::sealing) {
         Some(Sealing::Padded) => Padding::Padme,
         _ => Padding::None,
     }
@@ -637,13 +638,13 @@ pub(crate) fn seal_row(
 ) -> Vec<u8> {
     let bucket = vault.bucket(Key::bucket_of(key).unwrap_or(0));
     let generation = bucket.generation().to_le_bytes();
-    seal_behind(
+    seal_with_prefix(
         &generation,
         bucket.key(),
         Domain::Row,
         key,
         plain,
-        padding_of(key),
+        padding_for(key),
         rng,
     )
 }
@@ -664,7 +665,7 @@ pub fn open_row(
         .bucket(bucket_number)
         .key_of(generation)
         .ok_or_else(damaged)?;
-    let plain = open(row_key, Domain::Row, key, sealed, padding_of(key)).map_err(|_| damaged())?;
+    let plain = open(row_key, Domain::Row, key, sealed, padding_for(key)).map_err(|_| damaged())?;
     Ok((generation, plain))
 }
 
@@ -678,10 +679,10 @@ pub fn unseal<T: Coded>(vault: &Vault, key: &[u8], stored: &[u8]) -> StoreResult
 }
 
 fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> StoreResult<T> {
-    crate::model::codec::decode_row(plain).map_err(|_| unreadable(key))
+    crate::model::codec::decode_row(plain).map_err(|_| unreadable_row_fault(key))
 }
 
-fn unreadable(key: &[u8]) -> StoreFault {
+fn unreadable_row_fault(key: &[u8]) -> StoreFault {
     StoreFault::Damaged {
         detail: format!("a row of table {} cannot be read", Table::letter(key)),
     }

@@ -11,7 +11,7 @@ use allod_crypto::{
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
-pub use super::statement::{Resumed, Stated};
+pub use super::statement::{Resumed, StatedGrant};
 use crate::{
     model::{
         codec::Coded,
@@ -61,11 +61,11 @@ impl Coded for WireBody {
 impl WireBody {
     /// The body, if it is a readable one of this kind.
     #[must_use]
-    pub fn read<T: EntryKind>(&self) -> Option<T> {
+    pub fn decode_as<T: EntryKind>(&self) -> Option<T> {
         if self.kind != T::KIND {
             return None;
         }
-        let (body, _extras) = T::read(&self.bytes).ok()?;
+        let (body, _extras) = T::decode_body(&self.bytes).ok()?;
         Some(body)
     }
 }
@@ -88,7 +88,9 @@ pub enum NodeKind {
     /// A person.
     Person,
     /// A company.
-    Vendor,
+    #[serde(rename = "Vendor")]
+    #[strum(serialize = "vendor")]
+    Company,
     /// A person's own assistant, which borrows as a company does.
     Agent,
 }
@@ -141,7 +143,7 @@ impl Mode {
 
     /// The mode in which these selectors are lent unless another is named: `once` if all are
     /// computed answers.
-    pub fn usual_for<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> Self {
+    pub fn default_for<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> Self {
         let mut selectors = selectors.into_iter().peekable();
         let has_any = selectors.peek().is_some();
         if has_any && selectors.all(|selector| selector.kind().is_computed()) {
@@ -153,7 +155,7 @@ impl Mode {
 
     /// Whether later versions are delivered too.
     #[must_use]
-    pub const fn follows(self) -> bool {
+    pub const fn delivers_updates(self) -> bool {
         matches!(self, Self::Follow | Self::Give)
     }
 }
@@ -471,12 +473,12 @@ impl Coded for CellContent {
     const MAX_BYTES: usize = ENTRY_MAX_BYTES;
 }
 
-fn fits(text: &str, max_bytes: usize) -> bool {
+fn has_at_most(text: &str, max_bytes: usize) -> bool {
     text.len() <= max_bytes
 }
 
 /// Whether there are at most [`SELECTORS_MAX`] selectors, and none is repeated.
-fn is_selection(selectors: &[Selector]) -> bool {
+fn is_valid_selection(selectors: &[Selector]) -> bool {
     selectors.len() <= SELECTORS_MAX
         && selectors
             .iter()
@@ -486,12 +488,12 @@ fn is_selection(selectors: &[Selector]) -> bool {
 
 impl WithinLimits for Profile {
     fn is_within_limits(&self) -> bool {
-        fits(&self.name, PETNAME_MAX_BYTES)
+        has_at_most(&self.name, PETNAME_MAX_BYTES)
             && self.addresses.len() <= ADDRESSES_MAX
             && self
                 .addresses
                 .iter()
-                .all(|address| fits(address, ADDRESS_MAX_BYTES))
+                .all(|address| has_at_most(address, ADDRESS_MAX_BYTES))
             && self.mailbox < 64
     }
 }
@@ -511,10 +513,10 @@ impl WithinLimits for Asked {
             .cloned()
             .collect();
         !all.is_empty()
-            && is_selection(&all)
+            && is_valid_selection(&all)
             && self.purpose.is_well_formed()
-            && fits(&self.reason, TEXT_MAX_BYTES)
-            && fits(&self.benefit, TEXT_MAX_BYTES)
+            && has_at_most(&self.reason, TEXT_MAX_BYTES)
+            && has_at_most(&self.benefit, TEXT_MAX_BYTES)
     }
 }
 
@@ -526,13 +528,15 @@ impl WithinLimits for Doubt {
 
 impl WithinLimits for Answered {
     fn is_within_limits(&self) -> bool {
-        fits(&self.reason, TEXT_MAX_BYTES)
+        has_at_most(&self.reason, TEXT_MAX_BYTES)
     }
 }
 
 impl WithinLimits for Granted {
     fn is_within_limits(&self) -> bool {
-        !self.selectors.is_empty() && is_selection(&self.selectors) && self.purpose.is_well_formed()
+        !self.selectors.is_empty()
+            && is_valid_selection(&self.selectors)
+            && self.purpose.is_well_formed()
     }
 }
 
@@ -619,7 +623,7 @@ impl WithinLimits for Closed {
 /// Everything that a cell's seal binds it to. The receiver builds it from its own copy of the
 /// grant.
 #[derive(Clone, Debug)]
-pub struct CellPlace<'a> {
+pub struct CellContext<'a> {
     /// The hash of the pairing handshake, which only the two sides know.
     pub relationship: &'a Hash,
     /// The lender's log.
@@ -638,15 +642,15 @@ pub struct CellPlace<'a> {
     pub agreement: &'a Hash,
 }
 
-impl CellPlace<'_> {
+impl CellContext<'_> {
     /// The AAD of a cell in this context.
     #[must_use]
     pub fn aad(&self) -> Vec<u8> {
-        self.aad_of(&self.selector.pieces().map(str::as_bytes))
+        self.aad_with_selector_text(&self.selector.text_parts().map(str::as_bytes))
     }
 
     /// Like [`Self::aad`], from the selector's text in one or more pieces.
-    pub(crate) fn aad_of(&self, selector: &[&[u8]]) -> Vec<u8> {
+    pub(crate) fn aad_with_selector_text(&self, selector: &[&[u8]]) -> Vec<u8> {
         #[cfg(test)]
         assert_eq!(
             selector.concat(),

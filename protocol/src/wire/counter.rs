@@ -1,4 +1,4 @@
-//! The sealed and signed answer to `Fetch`, by which a counter code yields an invitation
+//! The sealed and signed answer to `FetchRequest`, by which a counter code yields an invitation
 //! (`docs/PROTOCOL.md` §6.4).
 //!
 //! The scanner's fresh key is the nonce. So a man in the middle can neither read the invitation,
@@ -12,18 +12,18 @@ use allod_crypto::{
 
 use crate::{model::refusal::Refusal, wire::pair::PairAnswer};
 
-const ISSUED: &str = "allod/code/issued/1";
-const WITHDRAWN: &str = "allod/code/withdrawn/1";
+const ISSUED_DOMAIN: &str = "allod/code/issued/1";
+const WITHDRAWN_DOMAIN: &str = "allod/code/withdrawn/1";
 
-/// One `Fetch`: the name of the code, and the scanner's fresh key.
-pub struct Fetch<'a> {
+/// One `FetchRequest`: the name of the code, and the scanner's fresh key.
+pub struct FetchRequest<'a> {
     /// The name of the counter code.
     pub code: [u8; 16],
     /// The scanner's fresh X-Wing public key.
     pub receiver: &'a [u8],
 }
 
-impl Fetch<'_> {
+impl FetchRequest<'_> {
     /// Answers with an invitation. `None` if the receiver is no usable key.
     pub fn issue(
         &self,
@@ -32,7 +32,7 @@ impl Fetch<'_> {
         rng: &mut dyn CryptoRng,
     ) -> Option<PairAnswer> {
         let (ciphertext, shared) = xwing::encapsulate(self.receiver.try_into().ok()?, rng).ok()?;
-        let (sealing_key, aad) = self.sealing(&shared);
+        let (sealing_key, aad) = self.sealing_key_and_aad(&shared);
         let sealed = seal(
             &sealing_key,
             Domain::PairingMessage,
@@ -43,7 +43,7 @@ impl Fetch<'_> {
         );
 
         let signature = key
-            .sign(ISSUED, &self.signed(&ciphertext, &sealed))
+            .sign(ISSUED_DOMAIN, &self.bytes_to_sign(&ciphertext, &sealed))
             .to_vec();
         Some(PairAnswer::Issued {
             ciphertext: ciphertext.to_vec(),
@@ -54,13 +54,15 @@ impl Fetch<'_> {
 
     /// Answers that the code was withdrawn.
     #[must_use]
-    pub fn withdrawn(&self, key: &SigningIdentity) -> PairAnswer {
+    pub fn answer_withdrawn(&self, key: &SigningIdentity) -> PairAnswer {
         PairAnswer::Withdrawn {
-            signature: key.sign(WITHDRAWN, &self.signed(&[], &[])).to_vec(),
+            signature: key
+                .sign(WITHDRAWN_DOMAIN, &self.bytes_to_sign(&[], &[]))
+                .to_vec(),
         }
     }
 
-    fn signed(&self, ciphertext: &[u8], sealed: &[u8]) -> Vec<u8> {
+    fn bytes_to_sign(&self, ciphertext: &[u8], sealed: &[u8]) -> Vec<u8> {
         [
             &self.code[..],
             &sha256(&[self.receiver]),
@@ -70,7 +72,7 @@ impl Fetch<'_> {
         .concat()
     }
 
-    fn sealing(&self, shared: &SecretKey) -> (SecretKey, Vec<u8>) {
+    fn sealing_key_and_aad(&self, shared: &SecretKey) -> (SecretKey, Vec<u8>) {
         (
             shared.derive(b"allod/code/seal/1"),
             Aad::new(b"code-invitation").id(&self.code).finish(),
@@ -85,7 +87,7 @@ impl Fetch<'_> {
         sealed: &[u8],
     ) -> Option<Invitation> {
         let shared = secret.decapsulate(ciphertext.try_into().ok()?).ok()?;
-        let (sealing_key, aad) = self.sealing(&shared);
+        let (sealing_key, aad) = self.sealing_key_and_aad(&shared);
         let bytes = open(
             &sealing_key,
             Domain::PairingMessage,
@@ -98,18 +100,19 @@ impl Fetch<'_> {
     }
 }
 
-/// Reads the answer to the `Fetch` of this code, whose receiver was the public key of `secret`.
+/// Reads the answer to the `FetchRequest` of this code, whose receiver was the public key of
+/// `secret`.
 ///
 /// # Errors
 /// Why there is no invitation. Whatever should be signed by the code's key and is not is
 /// [`Refusal::CodeNotProved`].
-pub fn fetched(
+pub fn open_fetch_answer(
     code: &CounterCode,
     secret: XWingSecret,
     answer: &PairAnswer,
 ) -> Result<Invitation, Refusal> {
     let receiver = secret.public();
-    let fetch = Fetch {
+    let fetch = FetchRequest {
         code: code.name(),
         receiver: &receiver,
     };
@@ -124,11 +127,18 @@ pub fn fetched(
             ciphertext,
             sealed,
             signature,
-        } if is_signed(ISSUED, fetch.signed(ciphertext, sealed), signature) => fetch
-            .open_invitation(secret, ciphertext, sealed)
-            .ok_or(Refusal::CodeNotProved {}),
+        } if is_signed(
+            ISSUED_DOMAIN,
+            fetch.bytes_to_sign(ciphertext, sealed),
+            signature,
+        ) =>
+        {
+            fetch
+                .open_invitation(secret, ciphertext, sealed)
+                .ok_or(Refusal::CodeNotProved {})
+        }
         PairAnswer::Withdrawn { signature }
-            if is_signed(WITHDRAWN, fetch.signed(&[], &[]), signature) =>
+            if is_signed(WITHDRAWN_DOMAIN, fetch.bytes_to_sign(&[], &[]), signature) =>
         {
             Err(Refusal::CodeWithdrawn {})
         }

@@ -19,7 +19,7 @@ impl Dismissal {
 
     /// The time until the next call.
     #[must_use]
-    pub fn wait(self) -> Duration {
+    pub fn delay(self) -> Duration {
         Duration::from_secs(self.seconds.into())
     }
 

@@ -15,17 +15,17 @@ use crate::{
         codec::{self, DecodeError},
         id::{GrantId, LogId},
         limits::{
-            CLAUSES_MAX, DEVICE_LOANS_MAX_BYTES, DOMAIN_MAX_BYTES, EXTRAS_MAX,
-            FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, MARKETS_MAX, NAME_MAX_BYTES,
+            CAPABILITY_KINDS_MAX, CLAUSES_MAX, DEVICE_GRANTS_MAX_BYTES, DOMAIN_MAX_BYTES,
+            EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, MARKETS_MAX, NAME_MAX_BYTES,
             PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX, PEER_BOXES_MAX,
             RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES,
-            SPOKEN_KINDS_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
+            SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         market::BoxAddress,
         path::{FieldName, Kind},
         time::Timestamp,
     },
-    wire::{header::Hash, recall::SpentSweeps, session::Offer},
+    wire::{header::Hash, recall::SpentSweeps, session::LogOffer},
 };
 
 /// A body or an extra, with the limits and version that its reader checks.
@@ -69,7 +69,7 @@ macro_rules! extras {
         }
 
         /// The even extras that this program reads on a kind.
-        pub(crate) fn even_numbers(kind: u16) -> Vec<u16> {
+        pub(crate) fn known_even_extras(kind: u16) -> Vec<u16> {
             let is_known = |number: u16| is_valid(kind, number, &[]).is_some();
             let all = [$( $(#[$only])* $number, )*].into_iter();
             all.filter(|number| is_even(*number) && is_known(*number)).collect()
@@ -97,7 +97,7 @@ extras! {
     33 => CounterList, on [1, 2, 21];
     35 => LiveProof, on [21];
     37 => SpentSweeps, on [7, 21];
-    39 => UndeliveredLoans, on [34];
+    39 => UndeliveredGrants, on [34];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -109,7 +109,7 @@ pub struct Extras(BTreeMap<u16, ByteBuf>);
 impl Extras {
     /// A list of this extra alone, or an empty one.
     #[must_use]
-    pub fn of<T: Extra>(extra: Option<&T>) -> Self {
+    pub fn from_option<T: Extra>(extra: Option<&T>) -> Self {
         match extra {
             Some(extra) => Self::default().with(extra),
             None => Self::default(),
@@ -120,14 +120,14 @@ impl Extras {
     #[must_use]
     pub fn with<T: Extra>(mut self, extra: &T) -> Self {
         let mut bytes = Vec::new();
-        codec::append(extra, &mut bytes);
+        codec::encode_into(extra, &mut bytes);
         self.0.insert(T::NUMBER, bytes.into());
         self
     }
 
     /// Adds an extra, if there is one.
     #[must_use]
-    pub fn with_some<T: Extra>(self, extra: Option<T>) -> Self {
+    pub fn with_optional<T: Extra>(self, extra: Option<T>) -> Self {
         match extra {
             Some(extra) => self.with(&extra),
             None => self,
@@ -138,7 +138,7 @@ impl Extras {
     pub(crate) fn decode(kind: u16, mut bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut extras = Self::default();
         while !bytes.is_empty() {
-            let (number, content): (u16, ByteBuf) = codec::take(&mut bytes)?;
+            let (number, content): (u16, ByteBuf) = codec::decode_prefix(&mut bytes)?;
             let is_ascending = extras
                 .0
                 .last_key_value()
@@ -150,8 +150,8 @@ impl Extras {
         }
 
         if extras
-            .even()
-            .any(|number| !even_numbers(kind).contains(&number))
+            .required_numbers()
+            .any(|number| !known_even_extras(kind).contains(&number))
         {
             return Err(DecodeError::Unknown);
         }
@@ -171,9 +171,9 @@ impl Extras {
 
     /// The bytes of a body, followed by these extras.
     #[must_use]
-    pub fn behind(&self, mut body: Vec<u8>) -> Vec<u8> {
+    pub fn append_to(&self, mut body: Vec<u8>) -> Vec<u8> {
         for extra in &self.0 {
-            codec::append(&extra, &mut body);
+            codec::encode_into(&extra, &mut body);
         }
         body
     }
@@ -186,7 +186,7 @@ impl Extras {
     }
 
     /// The numbers that a reader has to know.
-    pub(crate) fn even(&self) -> impl Iterator<Item = u16> {
+    pub(crate) fn required_numbers(&self) -> impl Iterator<Item = u16> {
         self.0.keys().copied().filter(|number| is_even(*number))
     }
 }
@@ -196,7 +196,7 @@ fn is_even(number: u16) -> bool {
 }
 
 fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
-    let extra: T = codec::take(&mut bytes).ok()?;
+    let extra: T = codec::decode_prefix(&mut bytes).ok()?;
     (bytes.is_empty() && extra.is_within_limits()).then_some(extra)
 }
 
@@ -205,12 +205,12 @@ fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Speaks {
     /// In ascending order of kind.
-    pub kinds: Vec<Spoken>,
+    pub kinds: Vec<SupportedKind>,
 }
 
 /// One kind that a node reads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Spoken {
+pub struct SupportedKind {
     /// The number of the kind.
     pub kind: u16,
     /// It reads this version and all lower ones.
@@ -221,7 +221,7 @@ pub struct Spoken {
 
 impl WithinLimits for Speaks {
     fn is_within_limits(&self) -> bool {
-        self.kinds.len() <= SPOKEN_KINDS_MAX
+        self.kinds.len() <= CAPABILITY_KINDS_MAX
             && self
                 .kinds
                 .is_sorted_by(|previous, next| previous.kind < next.kind)
@@ -249,7 +249,7 @@ pub struct DomainProof {
 
 impl DomainProof {
     /// The domain-separation string of the signature.
-    pub const SIGNED_AS: &'static str = "allod/domain/1";
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/domain/1";
 
     /// What the domain's key signs.
     #[must_use]
@@ -265,11 +265,11 @@ impl DomainProof {
 
     /// Whether it was signed for this side of this relationship.
     #[must_use]
-    pub(crate) fn is_for(&self, tag: &Hash, role: Role) -> bool {
+    pub(crate) fn is_signed_for(&self, tag: &Hash, role: Role) -> bool {
         let key = VerifyKey::from_bytes(self.key);
         is_valid_signature(
             &key,
-            Self::SIGNED_AS,
+            Self::SIGNATURE_DOMAIN,
             &self.statement(tag, role),
             &self.signature,
         )
@@ -307,12 +307,12 @@ pub struct RestoreProof {
 
 impl RestoreProof {
     /// The domain-separation string of the signature.
-    pub const SIGNED_AS: &'static str = "allod/restore/1";
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/restore/1";
 
     /// Signs the offer of one side of a relationship.
     #[must_use]
-    pub fn new(signer: &SigningIdentity, tag: &Hash, role: Role, offer: &Offer) -> Self {
-        let signature = signer.sign(Self::SIGNED_AS, &Self::statement(tag, role, offer));
+    pub fn new(signer: &SigningIdentity, tag: &Hash, role: Role, offer: &LogOffer) -> Self {
+        let signature = signer.sign(Self::SIGNATURE_DOMAIN, &Self::statement(tag, role, offer));
         Self {
             key: signer.public().to_bytes(),
             signature: signature.to_vec(),
@@ -322,7 +322,7 @@ impl RestoreProof {
     /// What the restore's key signs. A later backup holds the signature and the log's id, but not
     /// its chain value.
     #[must_use]
-    pub fn statement(tag: &Hash, role: Role, offer: &Offer) -> Vec<u8> {
+    pub fn statement(tag: &Hash, role: Role, offer: &LogOffer) -> Vec<u8> {
         [
             tag.as_slice(),
             &[role.byte()],
@@ -334,10 +334,10 @@ impl RestoreProof {
 
     /// Whether it was signed for this offer of this side of this relationship.
     #[must_use]
-    pub(crate) fn is_for(&self, tag: &Hash, role: Role, offer: &Offer) -> bool {
+    pub(crate) fn is_signed_for(&self, tag: &Hash, role: Role, offer: &LogOffer) -> bool {
         let key = VerifyKey::from_bytes(self.key);
         let statement = Self::statement(tag, role, offer);
-        is_valid_signature(&key, Self::SIGNED_AS, &statement, &self.signature)
+        is_valid_signature(&key, Self::SIGNATURE_DOMAIN, &statement, &self.signature)
     }
 }
 
@@ -364,13 +364,13 @@ pub struct LiveProof(#[serde(with = "serde_bytes")] pub Vec<u8>);
 
 impl LiveProof {
     /// The domain-separation string of the signature.
-    pub const SIGNED_AS: &'static str = "allod/live/1";
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/live/1";
 
     /// Signs as one side of a relationship. `logs` are the writer's new log and the reader's.
     #[must_use]
     pub fn new(live: &SigningIdentity, tag: &Hash, role: Role, logs: [LogId; 2]) -> Self {
         let statement = Self::statement(tag, role, logs);
-        Self(live.sign(Self::SIGNED_AS, &statement).to_vec())
+        Self(live.sign(Self::SIGNATURE_DOMAIN, &statement).to_vec())
     }
 
     /// What the live key signs.
@@ -386,7 +386,7 @@ impl LiveProof {
     }
 
     /// Whether this key signed it for these logs.
-    pub(crate) fn is_for(
+    pub(crate) fn is_signed_for(
         &self,
         live: &VerifyKey,
         tag: &Hash,
@@ -394,7 +394,7 @@ impl LiveProof {
         logs: [LogId; 2],
     ) -> bool {
         let statement = Self::statement(tag, role, logs);
-        is_valid_signature(live, Self::SIGNED_AS, &statement, &self.0)
+        is_valid_signature(live, Self::SIGNATURE_DOMAIN, &statement, &self.0)
     }
 }
 
@@ -420,11 +420,11 @@ impl WithinLimits for CounterList {
 /// Those of the grants in a device's state that their holders have not received, or whose
 /// revocation they have not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct UndeliveredLoans(pub Vec<UndeliveredLoan>);
+pub struct UndeliveredGrants(pub Vec<UndeliveredGrant>);
 
-/// One of [`UndeliveredLoans`].
+/// One of [`UndeliveredGrants`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct UndeliveredLoan {
+pub struct UndeliveredGrant {
     /// The grant.
     pub grant: GrantId,
     /// Whether it is the revocation of the whole grant that has not arrived.
@@ -433,10 +433,10 @@ pub struct UndeliveredLoan {
     pub is_kept: bool,
 }
 
-impl WithinLimits for UndeliveredLoans {
+impl WithinLimits for UndeliveredGrants {
     fn is_within_limits(&self) -> bool {
         // A grant takes more than sixteen bytes of the state.
-        (1..=DEVICE_LOANS_MAX_BYTES / 16).contains(&self.0.len())
+        (1..=DEVICE_GRANTS_MAX_BYTES / 16).contains(&self.0.len())
     }
 }
 
@@ -657,12 +657,14 @@ pub struct Tally {
 
 impl WithinLimits for Outcome {
     fn is_within_limits(&self) -> bool {
-        self.parts <= PARTS_MAX && Tally::fit(&self.done) && Tally::fit(&self.kept)
+        self.parts <= PARTS_MAX
+            && Tally::are_within_limits(&self.done)
+            && Tally::are_within_limits(&self.kept)
     }
 }
 
 impl Tally {
-    fn fit(tallies: &[Self]) -> bool {
+    fn are_within_limits(tallies: &[Self]) -> bool {
         tallies.len() <= SELECTORS_MAX
             && tallies
                 .iter()
@@ -723,7 +725,7 @@ impl WithinLimits for Covered {
     fn is_within_limits(&self) -> bool {
         self.systems.len() <= SYSTEMS_MAX
             && self.systems.iter().all(SystemOutcome::is_within_limits)
-            && Tally::fit(&self.given_back)
+            && Tally::are_within_limits(&self.given_back)
     }
 }
 

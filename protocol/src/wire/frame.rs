@@ -74,7 +74,7 @@ impl Frame {
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
         let mut bytes = VERSION.to_le_bytes().to_vec();
-        codec::append(&(self.to, self.from, self.reply, self.part), &mut bytes);
+        codec::encode_into(&(self.to, self.from, self.reply, self.part), &mut bytes);
         bytes.extend_from_slice(&self.body);
         bytes
     }
@@ -83,7 +83,7 @@ impl Frame {
     ///
     /// # Errors
     /// [`DecodeError::TooLarge`] if the body is longer than its part allows.
-    pub fn read(bytes: &[u8]) -> Result<Self, DecodeError> {
+    pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let (version, mut body) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
         match u16::from_le_bytes(*version) {
             VERSION => {}
@@ -91,7 +91,8 @@ impl Frame {
             newer => return Err(DecodeError::Newer(newer)),
         }
 
-        let (to, from, reply, part): (LinkEnd, LinkEnd, BoxName, Part) = codec::take(&mut body)?;
+        let (to, from, reply, part): (LinkEnd, LinkEnd, BoxName, Part) =
+            codec::decode_prefix(&mut body)?;
         if body.len() > part.body_max_bytes() {
             return Err(DecodeError::TooLarge);
         }

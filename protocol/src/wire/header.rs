@@ -136,7 +136,7 @@ impl WireEntry {
 
     /// Returns the header if its signature and hashes verify. The payload may be missing.
     #[must_use]
-    pub fn verified(&self, key: &VerifyKey) -> Option<Header> {
+    pub fn verify(&self, key: &VerifyKey) -> Option<Header> {
         let bytes: &[u8; Header::BYTES] = self.header.as_slice().try_into().ok()?;
         let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
         key.verify(ENTRY_DOMAIN, bytes, signature).ok()?;
@@ -157,7 +157,7 @@ impl WireEntry {
 ///
 /// `version:2 ‖ log:16 ‖ sequence:8 ‖ hash:32 ‖ at:8 ‖ until:8`, times in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Head {
+pub struct LogHead {
     /// The log.
     pub log: LogId,
     /// The sequence of its newest entry.
@@ -170,7 +170,7 @@ pub struct Head {
     pub until: Timestamp,
 }
 
-impl Head {
+impl LogHead {
     const BYTES: usize = 74;
     const VERSION: u16 = 1;
 
@@ -188,11 +188,11 @@ impl Head {
     /// Signs it.
     #[must_use]
     pub fn sign(self, identity: &SigningIdentity) -> SignedHead {
-        self.signed_by(|domain, bytes| identity.sign(domain, bytes))
+        self.sign_with(|domain, bytes| identity.sign(domain, bytes))
     }
 
     /// Signs it with the given function.
-    pub(crate) fn signed_by(
+    pub(crate) fn sign_with(
         self,
         sign: impl FnOnce(&'static str, &[u8]) -> [u8; 64],
     ) -> SignedHead {
@@ -206,7 +206,7 @@ impl Head {
 /// A head and its writer's signature.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignedHead {
-    head: Head,
+    head: LogHead,
     #[serde(with = "serde_bytes")]
     signature: Vec<u8>,
 }
@@ -218,7 +218,7 @@ impl Coded for SignedHead {
 impl SignedHead {
     /// Returns the head if its signature verifies.
     #[must_use]
-    pub fn verified(&self, key: &VerifyKey) -> Option<Head> {
+    pub fn verify(&self, key: &VerifyKey) -> Option<LogHead> {
         let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
         key.verify(HEAD_DOMAIN, &self.head.to_bytes(), signature)
             .ok()?;

@@ -9,27 +9,27 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{codec::Coded, id::LogId, limits::MESSAGE_MAX_BYTES, time::Timestamp},
-    wire::{header::Hash, post::Post, session::Sync},
+    wire::{header::Hash, post::Post, session::SyncMessage},
 };
 
 const AAD_KIND: &[u8] = b"kept";
 
 /// The plaintext of a kept message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Kept {
+pub struct KeptMessage {
     /// When it was written. It tells a new message from a replayed one, and counts for no lease.
     pub at: Timestamp,
     /// The entries and acknowledgements that it carries.
-    pub sync: Sync,
+    pub sync: SyncMessage,
 }
 
-impl Coded for Kept {
+impl Coded for KeptMessage {
     const MAX_BYTES: usize = MESSAGE_MAX_BYTES;
 }
 
 /// What a kept message is bound to.
 #[derive(Clone, Copy, Debug)]
-pub struct Binding {
+pub struct KeptBinding {
     /// The relationship's tag, which is the hash of its pairing handshake.
     pub tag: Hash,
     /// The writer's role in the pairing.
@@ -40,7 +40,7 @@ pub struct Binding {
     pub readers_log: LogId,
 }
 
-impl Binding {
+impl KeptBinding {
     fn aad(&self) -> Vec<u8> {
         Aad::new(AAD_KIND)
             .hash(&self.tag)
@@ -51,7 +51,7 @@ impl Binding {
     }
 }
 
-impl Kept {
+impl KeptMessage {
     /// The number under which a node lists among its kinds that it reads kept messages. No entry
     /// has this kind.
     pub const KIND: u16 = 1_001;
@@ -60,14 +60,14 @@ impl Kept {
     pub fn seal(
         &self,
         forward_key: &SecretKey,
-        binding: &Binding,
+        binding: &KeptBinding,
         slot: [u8; 16],
         rng: &mut dyn CryptoRng,
     ) -> Vec<u8> {
         let plain = Zeroizing::new(self.encode());
         let sealed = seal(
-            &key_of(forward_key),
-            Domain::Kept,
+            &derive_sealing_key(forward_key),
+            Domain::KeptMessage,
             &binding.aad(),
             &plain,
             Padding::Steps,
@@ -79,14 +79,14 @@ impl Kept {
     /// Opens a post. `None` unless it is a kept message under this key and binding, and within its
     /// limits.
     #[must_use]
-    pub fn open(post: &[u8], forward_key: &SecretKey, binding: &Binding) -> Option<Self> {
-        let Ok(Post::Kept { sealed, .. }) = Post::read(post) else {
+    pub fn open(post: &[u8], forward_key: &SecretKey, binding: &KeptBinding) -> Option<Self> {
+        let Ok(Post::Kept { sealed, .. }) = Post::decode(post) else {
             return None;
         };
 
         let plain = open(
-            &key_of(forward_key),
-            Domain::Kept,
+            &derive_sealing_key(forward_key),
+            Domain::KeptMessage,
             &binding.aad(),
             &sealed,
             Padding::Steps,
@@ -98,6 +98,6 @@ impl Kept {
     }
 }
 
-fn key_of(forward_key: &SecretKey) -> SecretKey {
+fn derive_sealing_key(forward_key: &SecretKey) -> SecretKey {
     forward_key.derive(b"allod/kept-key/1")
 }

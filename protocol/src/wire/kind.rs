@@ -14,14 +14,14 @@ pub trait EntryKind: WithinLimits {
     ///
     /// # Errors
     /// [`DecodeError`] if the body is newer than this program, not canonical, or over a limit.
-    fn read(bytes: &[u8]) -> Result<(Self, Extras), DecodeError> {
+    fn decode_body(bytes: &[u8]) -> Result<(Self, Extras), DecodeError> {
         let (version, mut rest) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
         let version = match u16::from_le_bytes(*version) {
             0 => return Err(DecodeError::Malformed),
             version if version > Self::newest_version() => return Err(DecodeError::Newer(version)),
             version => version,
         };
-        let body: Self = codec::take(&mut rest)?;
+        let body: Self = codec::decode_prefix(&mut rest)?;
         let extras = Extras::decode(Self::KIND, rest)?;
         if body.version() == version && body.is_within_limits() {
             Ok((body, extras))
@@ -46,7 +46,7 @@ pub struct Draft {
 impl<T: EntryKind> From<&T> for Draft {
     fn from(body: &T) -> Self {
         let mut bytes = body.version().to_le_bytes().to_vec();
-        codec::append(body, &mut bytes);
+        codec::encode_into(body, &mut bytes);
         Self {
             kind: T::KIND,
             version: Some(body.version()),

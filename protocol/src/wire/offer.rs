@@ -27,7 +27,7 @@ use crate::{
 const DAY_MINUTES: u16 = 24 * 60;
 /// The longest time for which an offer may ask to retain fields: ten years. Nobody could check a
 /// longer promise.
-pub const KEEPS_MAX: Duration = Duration::from_secs(3_653 * 86_400);
+pub const RETENTION_MAX: Duration = Duration::from_secs(3_653 * 86_400);
 
 /// A standing offer, a quote, or a tariff that a person typed in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -147,9 +147,9 @@ impl WithinLimits for Offer {
             && self
                 .facts
                 .iter()
-                .all(|(name, value)| is_name(name) && is_short(value));
+                .all(|(name, value)| is_valid_name(name) && is_short_scalar(value));
 
-        is_name(&self.name)
+        is_valid_name(&self.name)
             && lists.iter().all(|length| *length <= OFFER_ITEMS_MAX)
             && has_valid_lifetime
             && self.price.is_within_limits()
@@ -157,9 +157,9 @@ impl WithinLimits for Offer {
             && has_valid_facts
             && !has_duplicates(&self.asks)
             && self.purpose.is_well_formed()
-            && (1..=KEEPS_MAX.as_secs()).contains(&self.keeps_s)
-            && self.terms.iter().all(|code| is_name(code))
-            && self.encoded_bytes() <= Self::MAX_BYTES
+            && (1..=RETENTION_MAX.as_secs()).contains(&self.keeps_s)
+            && self.terms.iter().all(|code| is_valid_name(code))
+            && self.encoded_len() <= Self::MAX_BYTES
     }
 }
 
@@ -172,7 +172,7 @@ impl Rate {
             } => from_minute.max(to_minute) < DAY_MINUTES,
             Hours::Meter => true,
         };
-        is_within_a_day && (1..=Self::EVERY_DAY).contains(&self.days) && is_amount(self.kwh)
+        is_within_a_day && (1..=Self::EVERY_DAY).contains(&self.days) && is_valid_amount(self.kwh)
     }
 }
 
@@ -180,13 +180,14 @@ impl WithinLimits for Price {
     fn is_within_limits(&self) -> bool {
         let has_valid_currency =
             self.currency.len() == 3 && self.currency.bytes().all(|byte| byte.is_ascii_uppercase());
-        let has_valid_amounts =
-            is_amount(self.once) && is_amount(self.monthly) && self.kwh.is_none_or(is_amount);
+        let has_valid_amounts = is_valid_amount(self.once)
+            && is_valid_amount(self.monthly)
+            && self.kwh.is_none_or(is_valid_amount);
         // Rates need a time zone, and a price for the hours that none of them covers.
         let suits_its_rates = if self.rates.is_empty() {
             self.zone.is_empty()
         } else {
-            is_name(&self.zone) && self.kwh.is_some()
+            is_valid_name(&self.zone) && self.kwh.is_some()
         };
 
         has_valid_currency
@@ -199,11 +200,11 @@ impl WithinLimits for Price {
 
 impl WithinLimits for Criterion {
     fn is_within_limits(&self) -> bool {
-        is_name(&self.answer)
+        is_valid_name(&self.answer)
             && (self.min.is_some() || self.max.is_some() || self.is.is_some())
-            && self.min.is_none_or(is_amount)
-            && self.max.is_none_or(is_amount)
-            && self.is.as_ref().is_none_or(is_short)
+            && self.min.is_none_or(is_valid_amount)
+            && self.max.is_none_or(is_valid_amount)
+            && self.is.as_ref().is_none_or(is_short_scalar)
     }
 }
 
@@ -214,17 +215,17 @@ fn has_duplicates(paths: &[FieldPath]) -> bool {
         .any(|(index, path)| paths[..index].contains(path))
 }
 
-fn is_name(text: &str) -> bool {
+fn is_valid_name(text: &str) -> bool {
     (1..=NAME_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control)
 }
 
-fn is_short(value: &Scalar) -> bool {
+fn is_short_scalar(value: &Scalar) -> bool {
     match value {
         Scalar::Text(text) => {
             text.len() <= SHORT_TEXT_MAX_BYTES && !text.contains(char::is_control)
         }
         Scalar::Boolean(_) | Scalar::Integer(_) | Scalar::Decimal(_) => {
-            Value::Scalar(value.clone()).checked().is_ok()
+            Value::Scalar(value.clone()).validated().is_ok()
         }
         Scalar::Date(_) | Scalar::Instant(_) | Scalar::Bytes(_) => false,
     }
@@ -232,7 +233,7 @@ fn is_short(value: &Scalar) -> bool {
 
 /// Whether it is below 10⁹, not negative, and has six decimals at most.
 #[must_use]
-pub fn is_amount(amount: Decimal) -> bool {
+pub fn is_valid_amount(amount: Decimal) -> bool {
     amount
         .millionths()
         .is_some_and(|millionths| (0..10_i128.pow(15)).contains(&millionths))

@@ -11,7 +11,7 @@ use crate::model::codec::Coded;
 pub(crate) const PAIR_MAX_BYTES: usize = 16 * 1024;
 
 /// The id that ties later messages to one pairing attempt. The inviter draws it.
-pub type Attempt = [u8; 16];
+pub type AttemptId = [u8; 16];
 
 /// A request on the pairing channel, always from the scanner, except `Declined`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,7 +25,7 @@ pub enum PairRequest {
     /// Continues an attempt after [`PairAnswer::Second`].
     Third {
         /// The attempt.
-        attempt: Attempt,
+        attempt: AttemptId,
         /// Message 3 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
@@ -33,7 +33,7 @@ pub enum PairRequest {
     /// The last message, with the scanner's profile sealed under the new shared secret.
     Fifth {
         /// The attempt.
-        attempt: Attempt,
+        attempt: AttemptId,
         /// Message 5 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
@@ -45,7 +45,7 @@ pub enum PairRequest {
     /// the attempt.
     Declined {
         /// The attempt, or the MAC that stands for it.
-        attempt: Attempt,
+        attempt: AttemptId,
     },
     /// `First` for an invitation that has a name, by which the inviter finds it among thousands.
     Named {
@@ -72,7 +72,7 @@ pub enum PairAnswer {
     /// Answers the first request.
     Second {
         /// The id that the scanner's later requests repeat.
-        attempt: Attempt,
+        attempt: AttemptId,
         /// Message 2 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,

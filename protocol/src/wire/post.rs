@@ -4,9 +4,9 @@
 //! post = version:u16 = 1 ‖ head ‖ tail
 //! ```
 //!
-//! The head is a [`Head`] in the codec. The tail is the sealed bytes of a frame or of a kept
+//! The head is a [`PostHead`] in the codec. The tail is the sealed bytes of a frame or of a kept
 //! message. For a wish, a quote and a choice it is zeros up to a fixed size, so that the length
-//! shows nothing. [`Post::read`] checks all that needs no clock and no network: sizes, limits and
+//! shows nothing. [`Post::decode`] checks all that needs no clock and no network: sizes, limits and
 //! signatures.
 
 use allod_crypto::{
@@ -22,7 +22,7 @@ use crate::{
             OFFER_MAX_BYTES, POST_MAX_BYTES, QUOTE_BYTES, WISH_ANSWERS_MAX, WISH_BYTES,
             WISH_SENTENCE_MAX_BYTES,
         },
-        market::{Area, BoxAddress, Category, ComputedAnswer, IntentId, OfferId, first_half},
+        market::{Area, BoxAddress, Category, ComputedAnswer, OfferId, WishId, truncate_hash},
         time::Timestamp,
         value::Scalar,
     },
@@ -31,7 +31,7 @@ use crate::{
 
 const VERSION: u16 = 1;
 /// The longest text among the answers of a wish, such as `10000 EUR`.
-const TOLD_TEXT_MAX_BYTES: usize = 12;
+const ANSWER_TEXT_MAX_BYTES: usize = 12;
 /// The plaintext of a quote is padded to this, which leaves room for the longest domain around it.
 const QUOTE_PLAIN_BYTES: usize = OFFER_MAX_BYTES + 256;
 const CHOICE_PLAIN_BYTES: usize = 2_048;
@@ -62,7 +62,7 @@ pub enum Post {
 
 /// The part of a [`Post`] that is written in the codec.
 #[derive(Serialize, Deserialize)]
-enum Head {
+enum PostHead {
     Wish(Wish),
     Offer(Box<SignedOffer>),
     Withdrawal(Withdrawal),
@@ -76,20 +76,20 @@ impl Post {
     /// Its bytes. They read back only if it is within its limits.
     #[must_use]
     pub fn encode(&self) -> Vec<u8> {
-        let (head, tail): (Head, &[u8]) = match self {
-            Self::Wish(wish) => (Head::Wish(wish.clone()), &[]),
-            Self::Offer(offer) => (Head::Offer(offer.clone()), &[]),
-            Self::Withdrawal(withdrawal) => (Head::Withdrawal(withdrawal.clone()), &[]),
-            Self::Quote(quote) => (Head::Quote(quote.clone()), &[]),
-            Self::Choice(envelope) => (Head::Choice(envelope.clone()), &[]),
-            Self::Frame(bytes) => (Head::Frame, bytes),
-            Self::Kept { slot, sealed } => (Head::Kept { slot: *slot }, sealed),
+        let (head, tail): (PostHead, &[u8]) = match self {
+            Self::Wish(wish) => (PostHead::Wish(wish.clone()), &[]),
+            Self::Offer(offer) => (PostHead::Offer(offer.clone()), &[]),
+            Self::Withdrawal(withdrawal) => (PostHead::Withdrawal(withdrawal.clone()), &[]),
+            Self::Quote(quote) => (PostHead::Quote(quote.clone()), &[]),
+            Self::Choice(envelope) => (PostHead::Choice(envelope.clone()), &[]),
+            Self::Frame(bytes) => (PostHead::Frame, bytes),
+            Self::Kept { slot, sealed } => (PostHead::Kept { slot: *slot }, sealed),
         };
 
         let mut bytes = VERSION.to_le_bytes().to_vec();
-        codec::append(&head, &mut bytes);
+        codec::encode_into(&head, &mut bytes);
         bytes.extend_from_slice(tail);
-        if let Some(size) = self.fixed_bytes()
+        if let Some(size) = self.padded_size()
             && bytes.len() < size
         {
             bytes.resize(size, 0);
@@ -101,7 +101,7 @@ impl Post {
     ///
     /// # Errors
     /// [`DecodeError::Malformed`] also for a broken limit and a signature that does not verify.
-    pub fn read(bytes: &[u8]) -> Result<Self, DecodeError> {
+    pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         if bytes.len() > POST_MAX_BYTES {
             return Err(DecodeError::TooLarge);
         }
@@ -113,27 +113,29 @@ impl Post {
             newer => return Err(DecodeError::Newer(newer)),
         }
 
-        let post = match codec::take(&mut tail)? {
-            Head::Frame => return Ok(Self::Frame(tail.to_vec())),
-            Head::Kept { slot } => {
+        let post = match codec::decode_prefix(&mut tail)? {
+            PostHead::Frame => return Ok(Self::Frame(tail.to_vec())),
+            PostHead::Kept { slot } => {
                 return Ok(Self::Kept {
                     slot,
                     sealed: tail.to_vec(),
                 });
             }
-            Head::Wish(wish) if wish.is_within_limits() => Self::Wish(wish),
-            Head::Offer(offer)
+            PostHead::Wish(wish) if wish.is_within_limits() => Self::Wish(wish),
+            PostHead::Offer(offer)
                 if offer.is_valid() && offer.wish.is_none() && !offer.offer.areas.is_empty() =>
             {
                 Self::Offer(offer)
             }
-            Head::Withdrawal(withdrawal) if withdrawal.is_valid() => Self::Withdrawal(withdrawal),
-            Head::Quote(quote) if quote.is_valid() => Self::Quote(quote),
-            Head::Choice(envelope) => Self::Choice(envelope),
+            PostHead::Withdrawal(withdrawal) if withdrawal.is_valid() => {
+                Self::Withdrawal(withdrawal)
+            }
+            PostHead::Quote(quote) if quote.is_valid() => Self::Quote(quote),
+            PostHead::Choice(envelope) => Self::Choice(envelope),
             _ => return Err(DecodeError::Malformed),
         };
 
-        let has_right_size = match post.fixed_bytes() {
+        let has_right_size = match post.padded_size() {
             Some(size) => bytes.len() == size && tail.iter().all(|byte| *byte == 0),
             None => tail.is_empty() && bytes.len() <= OFFER_MAX_BYTES,
         };
@@ -154,11 +156,11 @@ impl Post {
     /// The id under which every market lists these bytes.
     #[must_use]
     pub fn id(bytes: &[u8]) -> [u8; 16] {
-        first_half(Self::hash(bytes))
+        truncate_hash(Self::hash(bytes))
     }
 
     /// The size to which this kind of post is padded, if any.
-    fn fixed_bytes(&self) -> Option<usize> {
+    fn padded_size(&self) -> Option<usize> {
         match self {
             Self::Wish(_) => Some(WISH_BYTES),
             Self::Quote(_) => Some(QUOTE_BYTES),
@@ -213,7 +215,9 @@ fn is_allowed_in_wish(answer: ComputedAnswer, value: &Scalar) -> bool {
     let is_short = match value {
         Scalar::Boolean(_) => true,
         Scalar::Integer(number) => u16::try_from(*number).is_ok(),
-        Scalar::Text(text) => text.len() <= TOLD_TEXT_MAX_BYTES && !text.contains(char::is_control),
+        Scalar::Text(text) => {
+            text.len() <= ANSWER_TEXT_MAX_BYTES && !text.contains(char::is_control)
+        }
         _ => false,
     };
     answer != ComputedAnswer::IncomeMonthly && is_short
@@ -257,8 +261,8 @@ impl Wish {
 
     /// The id under which markets and sellers know it.
     #[must_use]
-    pub fn id(&self) -> IntentId {
-        first_half(self.hash()).into()
+    pub fn id(&self) -> WishId {
+        truncate_hash(self.hash()).into()
     }
 }
 
@@ -271,7 +275,7 @@ impl WithinLimits for Wish {
 /// A signature by a domain's key. It proves the domain only once the domain's own file names that
 /// key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Seller {
+pub struct SellerSignature {
     /// The seller's domain.
     pub domain: String,
     /// The domain's Ed25519 public key.
@@ -281,12 +285,12 @@ pub struct Seller {
     pub signature: Vec<u8>,
 }
 
-impl Seller {
+impl SellerSignature {
     /// The bytes that a domain's key signs for these parts of a message.
     #[must_use]
     pub fn statement(domain: &str, parts: &impl Serialize) -> Vec<u8> {
         let mut bytes = Vec::new();
-        codec::append(&(domain, parts), &mut bytes);
+        codec::encode_into(&(domain, parts), &mut bytes);
         bytes
     }
 
@@ -315,12 +319,12 @@ pub struct SignedOffer {
     /// The hash of the wish that it answers, if it is a quote.
     pub wish: Option<Hash>,
     /// Signs `(offer, inbox, wish)`.
-    pub seller: Seller,
+    pub seller: SellerSignature,
 }
 
 impl SignedOffer {
     /// The domain-separation string of the signature.
-    pub const SIGNED_AS: &'static str = "allod/offer/1";
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/offer/1";
 
     /// The hash that a choice names.
     #[must_use]
@@ -331,15 +335,16 @@ impl SignedOffer {
     /// The id under which markets and people know it.
     #[must_use]
     pub fn id(&self) -> OfferId {
-        first_half(self.hash()).into()
+        truncate_hash(self.hash()).into()
     }
 
     fn is_valid(&self) -> bool {
         self.offer.is_within_limits()
             && self.inbox.is_within_limits()
-            && self
-                .seller
-                .has_signed(Self::SIGNED_AS, &(&self.offer, &self.inbox, &self.wish))
+            && self.seller.has_signed(
+                Self::SIGNATURE_DOMAIN,
+                &(&self.offer, &self.inbox, &self.wish),
+            )
     }
 }
 
@@ -358,12 +363,12 @@ pub struct Withdrawal {
     /// When the last of those offers would have ended. A market keeps it until then.
     pub until: Timestamp,
     /// Signs `(name, category, countries, at, until)`.
-    pub seller: Seller,
+    pub seller: SellerSignature,
 }
 
 impl Withdrawal {
     /// The domain-separation string of the signature.
-    pub const SIGNED_AS: &'static str = "allod/withdrawal/1";
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/withdrawal/1";
 
     fn is_valid(&self) -> bool {
         let parts = (
@@ -376,7 +381,7 @@ impl Withdrawal {
         self.name.len() <= NAME_MAX_BYTES
             && (1..=OFFER_ITEMS_MAX).contains(&self.countries.len())
             && self.until.since(self.at) <= OFFER_LIFETIME_MAX
-            && self.seller.has_signed(Self::SIGNED_AS, &parts)
+            && self.seller.has_signed(Self::SIGNATURE_DOMAIN, &parts)
     }
 }
 
@@ -389,12 +394,12 @@ pub struct Quote {
     /// The offer, sealed to the wish's key.
     pub envelope: Envelope,
     /// Signs `(wish, envelope)`.
-    pub seller: Seller,
+    pub seller: SellerSignature,
 }
 
 impl Quote {
     /// The domain-separation string of the signature.
-    pub const SIGNED_AS: &'static str = "allod/quote/1";
+    pub const SIGNATURE_DOMAIN: &'static str = "allod/quote/1";
 
     /// Seals an offer to a wish. `None` if the wish's key is unusable.
     pub fn seal(offer: &SignedOffer, wish: &Wish, rng: &mut dyn CryptoRng) -> Option<Envelope> {
@@ -419,7 +424,7 @@ impl Quote {
 
     fn is_valid(&self) -> bool {
         self.seller
-            .has_signed(Self::SIGNED_AS, &(&self.wish, &self.envelope))
+            .has_signed(Self::SIGNATURE_DOMAIN, &(&self.wish, &self.envelope))
     }
 }
 
@@ -475,7 +480,7 @@ impl Envelope {
     ) -> Option<Self> {
         let (ciphertext, shared) = xwing::encapsulate(receiver.try_into().ok()?, rng).ok()?;
         let mut plain = Zeroizing::new(Vec::with_capacity(size));
-        codec::append(value, &mut plain);
+        codec::encode_into(value, &mut plain);
         if plain.len() > size {
             return None;
         }
@@ -515,7 +520,7 @@ impl Envelope {
         .ok()?;
 
         let mut rest = plain.as_slice();
-        let value = codec::take(&mut rest).ok()?;
+        let value = codec::decode_prefix(&mut rest).ok()?;
         (plain.len() == size && rest.iter().all(|byte| *byte == 0)).then_some(value)
     }
 }

@@ -21,8 +21,8 @@ use crate::{
     wire::{body::Revoked, extras::WithinLimits, header::Hash},
 };
 
-const RECALL: &[u8] = b"recall";
-const RECEIPT: &[u8] = b"recall-receipt";
+const RECALL_AAD_KIND: &[u8] = b"recall";
+const RECEIPT_AAD_KIND: &[u8] = b"recall-receipt";
 
 /// What a recall and its receipt are bound to.
 #[derive(Debug)]
@@ -50,7 +50,7 @@ impl RecallBinding {
     fn seal(&self, kind: &'static [u8], value: &impl Coded, rng: &mut dyn CryptoRng) -> Vec<u8> {
         seal(
             &self.key(),
-            Domain::Kept,
+            Domain::KeptMessage,
             &self.aad(kind),
             &value.encode(),
             Padding::Steps,
@@ -61,7 +61,7 @@ impl RecallBinding {
     fn open<T: Coded>(&self, kind: &'static [u8], sealed: &[u8]) -> Option<T> {
         let plain = open(
             &self.key(),
-            Domain::Kept,
+            Domain::KeptMessage,
             &self.aad(kind),
             sealed,
             Padding::Steps,
@@ -75,7 +75,7 @@ impl RecallBinding {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recall {
     /// The revoked grants.
-    pub loans: Vec<Recalled>,
+    pub loans: Vec<RecalledGrant>,
     /// The order to end all other grants too.
     pub sweep: Option<Sweep>,
     /// The lender's signature of the binding, the grants and the sweep.
@@ -85,7 +85,7 @@ pub struct Recall {
 
 /// What was revoked of one grant, and when.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Recalled {
+pub struct RecalledGrant {
     /// When it was revoked.
     pub at: Timestamp,
     /// The grant and its revoked selectors.
@@ -119,20 +119,20 @@ impl Coded for Recall {
 
 impl Recall {
     /// The domain of its signature.
-    pub const SIGNED_AS: &str = "allod/recall/1";
+    pub const SIGNATURE_DOMAIN: &str = "allod/recall/1";
 
     /// A recall of as many of the first `grants` as fit. `sign` signs with the lender's key of the
     /// relationship.
     pub fn new(
-        mut grants: Vec<Recalled>,
+        mut grants: Vec<RecalledGrant>,
         sweep: Option<Sweep>,
         binding: &RecallBinding,
         sign: impl FnOnce(&[u8]) -> [u8; 64],
     ) -> Self {
         // These are the version, the length of the list, and the signature with its length.
-        let mut size_bytes = 2 + 3 + 65 + codec::length_of(&sweep);
+        let mut size_bytes = 2 + 3 + 65 + codec::encoded_len(&sweep);
         grants.retain(|recalled| {
-            size_bytes += codec::length_of(recalled);
+            size_bytes += codec::encoded_len(recalled);
             size_bytes <= RECALL_MAX_BYTES
         });
 
@@ -141,7 +141,7 @@ impl Recall {
             sweep,
             signature: Vec::new(),
         };
-        recall.signature = sign(&recall.signed_bytes(binding)).to_vec();
+        recall.signature = sign(&recall.bytes_to_sign(binding)).to_vec();
         recall
     }
 
@@ -152,7 +152,7 @@ impl Recall {
         binding: &RecallBinding,
         rng: &mut dyn CryptoRng,
     ) -> Vec<u8> {
-        let sealed = binding.seal(RECALL, self, rng);
+        let sealed = binding.seal(RECALL_AAD_KIND, self, rng);
         [route.as_bytes().as_slice(), &sealed].concat()
     }
 
@@ -167,31 +167,35 @@ impl Recall {
     #[must_use]
     pub fn open(bytes: &[u8], binding: &RecallBinding, lender: &VerifyKey) -> Option<Self> {
         let (_, sealed) = bytes.split_first_chunk::<16>()?;
-        let recall: Self = binding.open(RECALL, sealed)?;
+        let recall: Self = binding.open(RECALL_AAD_KIND, sealed)?;
         let signature = recall.signature.as_slice().try_into().ok()?;
         lender
-            .verify(Self::SIGNED_AS, &recall.signed_bytes(binding), signature)
+            .verify(
+                Self::SIGNATURE_DOMAIN,
+                &recall.bytes_to_sign(binding),
+                signature,
+            )
             .ok()?;
 
         // Naming one large grant many times would make the holder load it each time.
         let mut named = BTreeSet::new();
-        let is_allowed = |recalled: &Recalled| {
+        let is_allowed = |recalled: &RecalledGrant| {
             recalled.revoked.is_within_limits() && named.insert(recalled.revoked.grant)
         };
         recall.loans.iter().all(is_allowed).then_some(recall)
     }
 
-    fn signed_bytes(&self, binding: &RecallBinding) -> Vec<u8> {
-        let mut bytes = binding.aad(RECALL);
-        codec::append(&self.loans, &mut bytes);
-        codec::append(&self.sweep, &mut bytes);
+    fn bytes_to_sign(&self, binding: &RecallBinding) -> Vec<u8> {
+        let mut bytes = binding.aad(RECALL_AAD_KIND);
+        codec::encode_into(&self.loans, &mut bytes);
+        codec::encode_into(&self.sweep, &mut bytes);
         bytes
     }
 }
 
 /// What a holder reports about one recalled grant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum LoanOutcome {
+pub enum RecallOutcome {
     /// It holds no such grant. One may still be on its way.
     Unknown,
     /// It reads nothing more under these selectors.
@@ -202,26 +206,26 @@ pub enum LoanOutcome {
 
 /// A holder's answer to a recall. It also says that the recall's sweep has acted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Receipt {
+pub struct RecallReceipt {
     /// One for each grant of the recall, in the same order.
-    pub outcomes: Vec<LoanOutcome>,
+    pub outcomes: Vec<RecallOutcome>,
     /// The signature by the holder's live key.
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
 
-impl Coded for Receipt {
+impl Coded for RecallReceipt {
     const MAX_BYTES: usize = RECALL_MAX_BYTES;
 }
 
-impl Receipt {
+impl RecallReceipt {
     /// The domain of its signature.
-    pub const SIGNED_AS: &str = "allod/recall-receipt/1";
+    pub const SIGNATURE_DOMAIN: &str = "allod/recall-receipt/1";
 
     /// The receipt of a recall, signed with the holder's live key.
     #[must_use]
     pub fn new(
-        outcomes: Vec<LoanOutcome>,
+        outcomes: Vec<RecallOutcome>,
         recall: &Recall,
         binding: &RecallBinding,
         holder: &SigningIdentity,
@@ -231,14 +235,17 @@ impl Receipt {
             signature: Vec::new(),
         };
         receipt.signature = holder
-            .sign(Self::SIGNED_AS, &receipt.signed_bytes(recall, binding))
+            .sign(
+                Self::SIGNATURE_DOMAIN,
+                &receipt.bytes_to_sign(recall, binding),
+            )
             .to_vec();
         receipt
     }
 
     /// Its bytes on the wire.
     pub fn seal(&self, binding: &RecallBinding, rng: &mut dyn CryptoRng) -> Vec<u8> {
-        binding.seal(RECEIPT, self, rng)
+        binding.seal(RECEIPT_AAD_KIND, self, rng)
     }
 
     /// Opens these bytes. `None` unless they are the receipt of this very recall, signed with this
@@ -250,17 +257,19 @@ impl Receipt {
         binding: &RecallBinding,
         holder: &VerifyKey,
     ) -> Option<Self> {
-        let receipt: Self = binding.open(RECEIPT, bytes)?;
+        let receipt: Self = binding.open(RECEIPT_AAD_KIND, bytes)?;
         let signature = receipt.signature.as_slice().try_into().ok()?;
-        let signed = receipt.signed_bytes(recall, binding);
-        holder.verify(Self::SIGNED_AS, &signed, signature).ok()?;
+        let signed = receipt.bytes_to_sign(recall, binding);
+        holder
+            .verify(Self::SIGNATURE_DOMAIN, &signed, signature)
+            .ok()?;
         (receipt.outcomes.len() == recall.loans.len()).then_some(receipt)
     }
 
-    fn signed_bytes(&self, recall: &Recall, binding: &RecallBinding) -> Vec<u8> {
-        let mut bytes = binding.aad(RECEIPT);
+    fn bytes_to_sign(&self, recall: &Recall, binding: &RecallBinding) -> Vec<u8> {
+        let mut bytes = binding.aad(RECEIPT_AAD_KIND);
         bytes.extend(&recall.signature);
-        codec::append(&self.outcomes, &mut bytes);
+        codec::encode_into(&self.outcomes, &mut bytes);
         bytes
     }
 }

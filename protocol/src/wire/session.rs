@@ -50,7 +50,7 @@ pub enum SessionRequest {
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
-    /// A sealed [`Sync`].
+    /// A sealed [`SyncMessage`].
     Sealed {
         /// The session whose keys seal it.
         session: SessionId,
@@ -78,7 +78,7 @@ pub enum SessionAnswer {
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
-    /// A sealed [`Sync`], which answers a sealed request.
+    /// A sealed [`SyncMessage`], which answers a sealed request.
     Sealed {
         /// The sealed message.
         #[serde(with = "serde_bytes")]
@@ -87,7 +87,7 @@ pub enum SessionAnswer {
     /// The session is unknown, and the sender has to start a new one. After a hello: its keys are
     /// unknown.
     Unknown,
-    /// A sealed [`crate::wire::recall::Receipt`].
+    /// A sealed [`crate::wire::recall::RecallReceipt`].
     Receipt {
         /// The sealed receipt.
         #[serde(with = "serde_bytes")]
@@ -101,7 +101,7 @@ impl Coded for SessionAnswer {}
 /// A session message: the sender's heads, how far it has the receiver's logs, and entries that the
 /// receiver lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Sync {
+pub struct SyncMessage {
     /// The signed heads of the sender's logs.
     pub heads: Vec<SignedHead>,
     /// How far each log of the other side was verified here, durably.
@@ -114,38 +114,38 @@ pub struct Sync {
     pub proof: Vec<u8>,
 }
 
-impl Coded for Sync {
+impl Coded for SyncMessage {
     const MAX_BYTES: usize = MESSAGE_MAX_BYTES;
 }
 
 /// The announcement of a new log: its id and first chain value.
 #[derive(Serialize, Deserialize)]
-pub struct Offer {
+pub struct LogOffer {
     /// The id of the new log.
     pub log: LogId,
     /// The first value of its key ratchet, which is secret.
     pub chain: [u8; 32],
 }
 
-impl Drop for Offer {
+impl Drop for LogOffer {
     fn drop(&mut self) {
         self.chain.zeroize();
     }
 }
 
-impl fmt::Debug for Offer {
+impl fmt::Debug for LogOffer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Offer({})", self.log)
     }
 }
 
-/// The session message that replaces [`Sync`] after a restore.
+/// The session message that replaces [`SyncMessage`] after a restore.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Resumption {
     /// The sender's new log, if it announces one.
-    pub offer: Option<Offer>,
+    pub offer: Option<LogOffer>,
     /// The ordinary part of the message.
-    pub sync: Sync,
+    pub sync: SyncMessage,
     /// Set where the message was an objection instead; the other parts are empty then.
     #[serde(skip)]
     pub objection: Option<Objection>,
@@ -157,7 +157,7 @@ pub struct Resumption {
 impl Resumption {
     /// A message that is neither an objection nor a dismissal.
     #[must_use]
-    pub fn of(offer: Option<Offer>, sync: Sync) -> Self {
+    pub fn new(offer: Option<LogOffer>, sync: SyncMessage) -> Self {
         Self {
             offer,
             sync,
@@ -174,10 +174,10 @@ impl Coded for Resumption {
 /// The generation that a hello names under the keys of a restore.
 pub const RESTORE_GENERATION: u32 = u32::MAX;
 
-impl Sync {
+impl SyncMessage {
     /// An empty message.
     #[must_use]
-    pub fn nothing() -> Self {
+    pub fn empty() -> Self {
         Self {
             heads: Vec::new(),
             have: Vec::new(),
@@ -188,7 +188,7 @@ impl Sync {
 
     /// Whether it has no heads, acknowledgements or entries.
     #[must_use]
-    pub fn is_nothing(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.heads.is_empty() && self.have.is_empty() && self.entries.is_empty()
     }
 

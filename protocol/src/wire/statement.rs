@@ -14,21 +14,21 @@ use crate::{
 };
 
 /// The case type of grants.
-pub const GRANT: u16 = 1;
+pub const GRANT_CASE: u16 = 1;
 /// The case type of asks.
-pub const ASK: u16 = 2;
+pub const ASK_CASE: u16 = 2;
 
 /// The first entry of every log but a side's first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Resumed {
     /// The cases that the writer knows to be open.
-    pub open: Vec<Open>,
+    pub open: Vec<OpenCase>,
 }
 
 /// One open case. A reader skips the types that it does not know.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Open {
-    /// The type of the case, such as [`GRANT`].
+pub struct OpenCase {
+    /// The type of the case, such as [`GRANT_CASE`].
     pub case: u16,
     /// The id of the case.
     pub id: [u8; 16],
@@ -40,7 +40,7 @@ pub struct Open {
 
 /// An open case that is a grant.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stated {
+pub struct StatedGrant {
     /// The grant.
     pub grant: GrantId,
     /// Its selectors that are not revoked, each with the newest epoch of its key that the writer
@@ -50,22 +50,22 @@ pub struct Stated {
 
 impl Resumed {
     /// Lists as many of these cases as fit in one entry.
-    pub fn of(cases: impl IntoIterator<Item = Open>) -> Self {
-        let mut capacity = Room::default();
+    pub fn from_cases(cases: impl IntoIterator<Item = OpenCase>) -> Self {
+        let mut capacity = StatementCapacity::default();
         let open = cases
             .into_iter()
-            .filter(|case| capacity.takes(case))
+            .filter(|case| capacity.try_add(case))
             .collect();
         Self { open }
     }
 
     /// Lists exactly these grants, without checking the limits.
     #[must_use]
-    pub fn of_grants(given: Vec<Stated>, held: Vec<Stated>) -> Self {
+    pub fn from_grants(given: Vec<StatedGrant>, held: Vec<StatedGrant>) -> Self {
         let mut open = Vec::new();
         for (grants, mine) in [(given, true), (held, false)] {
-            open.extend(grants.into_iter().map(|stated| Open {
-                case: GRANT,
+            open.extend(grants.into_iter().map(|stated| OpenCase {
+                case: GRANT_CASE,
                 id: *stated.grant.as_bytes(),
                 mine,
                 state: stated.live,
@@ -76,7 +76,7 @@ impl Resumed {
 
     /// The open case with this type and id. `mine` says whether the writer began it.
     #[must_use]
-    pub fn find(&self, case: u16, id: &[u8; 16], mine: bool) -> Option<&Open> {
+    pub fn find(&self, case: u16, id: &[u8; 16], mine: bool) -> Option<&OpenCase> {
         self.open
             .iter()
             .find(|open| open.case == case && open.id == *id && open.mine == mine)
@@ -85,16 +85,16 @@ impl Resumed {
 
 impl WithinLimits for Resumed {
     fn is_within_limits(&self) -> bool {
-        let mut capacity = Room::default();
-        self.open.iter().all(|open| capacity.takes(open))
+        let mut capacity = StatementCapacity::default();
+        self.open.iter().all(|open| capacity.try_add(open))
     }
 }
 
 /// Counts cases and pairs by type and side, so that what one side began cannot crowd out what the
 /// other did.
 #[derive(Default)]
-struct Room {
-    all: usize,
+struct StatementCapacity {
+    total_cases: usize,
     /// By the type of the case, and by whether the writer began it.
     used: BTreeMap<(u16, bool), Used>,
 }
@@ -105,21 +105,21 @@ struct Used {
     pairs: usize,
 }
 
-impl Room {
+impl StatementCapacity {
     /// Counts the case, unless it is invalid or would exceed a limit. Returns whether it was
     /// counted.
-    fn takes(&mut self, open: &Open) -> bool {
+    fn try_add(&mut self, open: &OpenCase) -> bool {
         let used = self.used.entry((open.case, open.mine)).or_default();
         let is_valid_grant =
             !open.state.is_empty() && open.state.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX);
-        let fits = (open.case != GRANT || is_valid_grant)
+        let fits = (open.case != GRANT_CASE || is_valid_grant)
             && open.state.len() <= SELECTORS_MAX
-            && self.all < STATED_IN_ALL_MAX
+            && self.total_cases < STATED_IN_ALL_MAX
             && used.cases < STATED_MAX
             && used.pairs + open.state.len() <= STATED_SELECTORS_MAX;
 
         if fits {
-            self.all += 1;
+            self.total_cases += 1;
             used.cases += 1;
             used.pairs += open.state.len();
         }

@@ -20,14 +20,14 @@ use allod_protocol::{
         body::{
             Acknowledged, Answered, AskEnd, Asked, CellContent, CellRef, Cells, CellsPayload,
             Closed, Expired, GaveBack, Granted, KeysChanged, KeysPayload, Paired, Profile, Purged,
-            Read, Rekey, RekeyStep, Resumed, Revoked, Served, ServedOutcome, ServedPayload, Stated,
-            UseLine, Used, WireBody,
+            Read, Rekey, RekeyStep, Resumed, Revoked, Served, ServedOutcome, ServedPayload,
+            StatedGrant, UseLine, Used, WireBody,
         },
         dismissal::Dismissal,
         doubt::Doubt,
-        kept::Kept,
+        kept::KeptMessage,
         notice::Notice,
-        statement::Open,
+        statement::OpenCase,
     },
 };
 use serde_json::{Value as Json, json};
@@ -87,7 +87,7 @@ fn granted(selectors: &[&str], mode: Mode, lease_ms: Option<u64>) -> Granted {
         not_after: Some(at(1_800_000_000_000)),
         lease_ms,
         reads_per_hour: 0,
-        agreement: allod_protocol::sharing::agreement::built_in(),
+        agreement: allod_protocol::sharing::agreement::built_in_hash(),
     }
 }
 
@@ -352,25 +352,25 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             "Resumed",
             Resumed {
                 open: vec![
-                    Open {
+                    OpenCase {
                         case: 1,
                         id: bytes16("grant"),
                         mine: true,
                         state: vec![(0, 0), (255, EPOCH_MAX)],
                     },
-                    Open {
+                    OpenCase {
                         case: 1,
                         id: bytes16("held"),
                         mine: false,
                         state: vec![(1, 3)],
                     },
-                    Open {
+                    OpenCase {
                         case: 2,
                         id: bytes16("ask"),
                         mine: true,
                         state: Vec::new(),
                     },
-                    Open {
+                    OpenCase {
                         case: 4_242,
                         id: bytes16("unknown type"),
                         mine: false,
@@ -411,7 +411,7 @@ pub fn bodies() -> Vec<(&'static str, Body, Json)> {
             },
             Body::Chosen,
         ),
-        one("Said", threads::Said {}, Body::Said),
+        one("Said", threads::MessageEntry {}, Body::Said),
         one("Device, marked", devices::DeviceEntry::Marked, Body::Device),
         one("Device, state", devices::DeviceEntry::State, Body::Device),
         one(
@@ -438,11 +438,11 @@ fn the_body_of_every_kind_keeps_to_its_vector() {
             .push(json!({ "name": name, "kind": body.kind(), "body": json, "bytes": hex(&bytes) }));
     }
     let kinds: Vec<u16> = bodies().iter().map(|(_, body, _)| body.kind()).collect();
-    for kind in Body::spoken()
+    for kind in Body::supported_kinds()
         .kinds
         .iter()
         .map(|spoken| spoken.kind)
-        .filter(|kind| ![Dismissal::KIND, Kept::KIND].contains(kind))
+        .filter(|kind| ![Dismissal::KIND, KeptMessage::KIND].contains(kind))
     {
         assert!(kinds.contains(&kind), "no vector of kind {kind}");
     }
@@ -487,7 +487,7 @@ fn the_body_of_every_kind_keeps_to_its_vector() {
         ),
         part(
             "Told",
-            &offers::Told {
+            &offers::WishPayload {
                 tells: vec![(ComputedAnswer::AgeBand, Scalar::Integer(35))],
                 says: "green".into(),
             },
@@ -521,16 +521,16 @@ fn resumed(grants: usize, selectors: usize, epoch: u32, asks: usize) -> Vec<u8> 
         .map(|place| (place, epoch))
         .collect();
     let held = vec![
-        Stated {
+        StatedGrant {
             grant: grant(),
             live
         };
         grants
     ];
-    let mut resumed = Resumed::of_grants(Vec::new(), held);
+    let mut resumed = Resumed::from_grants(Vec::new(), held);
 
     resumed.open.extend(vec![
-        Open {
+        OpenCase {
             case: 2,
             id: bytes16("ask"),
             mine: true,
@@ -588,7 +588,7 @@ fn right_answered(told: usize) -> rights::Answered {
         told: vec!["Post".into(); told],
     };
     let request = bytes16("request").into();
-    let step = rights::Step::Partly;
+    let step = rights::RequestStep::Partly;
     rights::Answered {
         request,
         step,
@@ -905,7 +905,7 @@ fn beyond_limits() -> Vec<(&'static str, u16, Vec<u8>)> {
 
 fn device_state() -> devices::DeviceState {
     let at = Timestamp::from_millis(1_795_000_000_000);
-    let loan = devices::Loan {
+    let loan = devices::ListedGrant {
         grant: bytes16("grant").into(),
         peer: "Corner Shop".into(),
         selectors: vec!["contact/me/city".parse().unwrap()],

@@ -201,7 +201,7 @@ fn cells_and_pseudonyms_keep_to_their_vectors() {
             "vectors": vectors, "refused": refused, "pseudonyms": pseudonyms,
             "not_pseudonyms": unreadable,
             "agreement": { "en_bytes": agreement::BUILT_IN_EN.len(), "fr_bytes": agreement::BUILT_IN_FR.len(),
-                "en": agreement::BUILT_IN_EN, "fr": agreement::BUILT_IN_FR, "hash": hex(&agreement::built_in()) },
+                "en": agreement::BUILT_IN_EN, "fr": agreement::BUILT_IN_FR, "hash": hex(&agreement::built_in_hash()) },
         }),
     );
 }

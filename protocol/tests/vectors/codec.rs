@@ -10,7 +10,7 @@ use allod_protocol::{
     wire::{
         body::{Granted, Profile},
         pair::{PairAnswer, PairRequest},
-        session::{SessionAnswer, SessionRequest, Sync},
+        session::{SessionAnswer, SessionRequest, SyncMessage},
     },
 };
 use serde_json::json;
@@ -26,7 +26,7 @@ fn decode(kind: &str, bytes: &[u8]) -> Result<(), DecodeError> {
         "PairAnswer" => PairAnswer::decode(bytes).map(drop),
         "SessionRequest" => SessionRequest::decode(bytes).map(drop),
         "SessionAnswer" => SessionAnswer::decode(bytes).map(drop),
-        "Sync" => Sync::decode(bytes).map(drop),
+        "Sync" => SyncMessage::decode(bytes).map(drop),
         other => panic!("{other}"),
     }
 }
@@ -90,7 +90,7 @@ fn values() -> Vec<(&'static str, Value)> {
 fn what_is_encoded_keeps_to_its_vectors_and_what_is_not_canonical_is_refused() {
     let mut vectors = Vec::new();
     for (name, value) in values() {
-        let value = value.checked().unwrap();
+        let value = value.validated().unwrap();
         let bytes = value.encode();
         assert_eq!(Value::decode(&bytes).as_ref(), Ok(&value), "{name}");
 

@@ -3,9 +3,9 @@
 
 use allod_crypto::{Invitation, SigningIdentity, XWingSecret, pairing::CounterCode};
 use allod_protocol::{
-    model::{address::dial_address, codec::Coded},
+    model::{address::parse_multiaddr, codec::Coded},
     wire::{
-        counter::{Fetch, fetched},
+        counter::{FetchRequest, open_fetch_answer},
         pair::{PairAnswer, PairRequest},
     },
 };
@@ -25,29 +25,29 @@ fn a_counter_code_keeps_to_its_vector() {
         key.public(),
         addresses
             .into_iter()
-            .filter_map(dial_address)
+            .filter_map(parse_multiaddr)
             .collect::<Vec<_>>(),
     )
     .unwrap();
     let secret = |name| XWingSecret::from_bytes(&bytes32(name));
     let receiver = secret("receiver").public();
     let other_receiver = secret("other receiver").public();
-    let invitation = Invitation::named(
+    let invitation = Invitation::new_named(
         bytes32("bundle hash"),
         Vec::new(),
         1_795_000_000,
         &mut TestRng::named("secret"),
     )
     .unwrap();
-    let fetch = Fetch {
+    let fetch = FetchRequest {
         code: code.name(),
         receiver: &receiver,
     };
-    let anothers = Fetch {
+    let anothers = FetchRequest {
         code: code.name(),
         receiver: &other_receiver,
     };
-    let issue = |fetch: &Fetch<'_>, key| {
+    let issue = |fetch: &FetchRequest<'_>, key| {
         fetch
             .issue(key, &invitation, &mut TestRng::seeded(7))
             .unwrap()
@@ -55,7 +55,7 @@ fn a_counter_code_keeps_to_its_vector() {
 
     let answers = [
         ("issued", issue(&fetch, &key), "taken"),
-        ("withdrawn", fetch.withdrawn(&key), "code-withdrawn"),
+        ("withdrawn", fetch.answer_withdrawn(&key), "code-withdrawn"),
         ("no such code", PairAnswer::NoSuchCode, "code-unknown-there"),
         ("busy", PairAnswer::Busy, "code-busy"),
         (
@@ -71,7 +71,7 @@ fn a_counter_code_keeps_to_its_vector() {
         (
             "issued for another code",
             issue(
-                &Fetch {
+                &FetchRequest {
                     code: [0; 16],
                     receiver: &receiver,
                 },
@@ -81,17 +81,17 @@ fn a_counter_code_keeps_to_its_vector() {
         ),
         (
             "withdrawn by another key",
-            fetch.withdrawn(&other_key),
+            fetch.answer_withdrawn(&other_key),
             "code-not-proved",
         ),
         (
             "withdrawn for another receiver",
-            anothers.withdrawn(&key),
+            anothers.answer_withdrawn(&key),
             "code-not-proved",
         ),
     ];
     let answers = answers.map(|(name, answer, outcome)| {
-        let read = fetched(&code, secret("receiver"), &answer)
+        let read = open_fetch_answer(&code, secret("receiver"), &answer)
             .map(|read| assert_eq!(read.hash(), invitation.hash()));
         assert_eq!(
             read.map_or_else(|refusal| refusal.id(), |()| "taken"),

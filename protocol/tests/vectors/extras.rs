@@ -12,12 +12,12 @@ use allod_protocol::{
     wire::extras::{
         AcceptedTerms, Account, AskTerms, BoxList, Clause, DomainProof, DownloadedLines, Extra,
         Extras, NamedRecipient, NamedRecipients, PassedTo, ReadReason, RestoreProof, Speaks,
-        Spoken, UseNote, UseNotes,
+        SupportedKind, UseNote, UseNotes,
     },
     wire::{
-        extras::{CounterList, LiveKey, LiveProof, UndeliveredLoan, UndeliveredLoans},
+        extras::{CounterList, LiveKey, LiveProof, UndeliveredGrant, UndeliveredGrants},
         recall::{SpentSweeps, Sweep},
-        session::Offer,
+        session::LogOffer,
     },
 };
 use serde_json::{Value as Json, json};
@@ -32,12 +32,12 @@ use crate::{
 pub fn speaks() -> Speaks {
     Speaks {
         kinds: vec![
-            Spoken {
+            SupportedKind {
                 kind: 5,
                 version: 2,
                 extras: vec![14, 300],
             },
-            Spoken {
+            SupportedKind {
                 kind: 15,
                 version: 1,
                 extras: Vec::new(),
@@ -59,7 +59,7 @@ fn on<T: Extra>(name: &str, extra: &T, expected: &str) -> Json {
         .into_iter()
         .find(|(other, ..)| *other == name)
         .unwrap();
-    let bytes = Extras::of(Some(extra)).behind(body.encode());
+    let bytes = Extras::from_option(Some(extra)).append_to(body.encode());
     assert_eq!(
         outcome(body.kind(), &bytes),
         expected,
@@ -84,13 +84,13 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
 
     proof.signature = signer
         .sign(
-            DomainProof::SIGNED_AS,
+            DomainProof::SIGNATURE_DOMAIN,
             &proof.statement(&tag(), Role::Inviter),
         )
         .to_vec();
     let restorer = SigningIdentity::from_bytes(&bytes32("restore key"));
     let log = bytes16("restored log");
-    let offer = Offer {
+    let offer = LogOffer {
         log: LogId::from_bytes(log),
         chain: bytes32("restored chain"),
     };
@@ -114,7 +114,7 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         ])
     };
 
-    let undelivered = UndeliveredLoan {
+    let undelivered = UndeliveredGrant {
         grant: bytes16("grant").into(),
         is_taken_back: true,
         is_kept: false,
@@ -304,10 +304,10 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
         on("Resumed", &sweeps(9), "malformed"),
         on(
             "Device, state",
-            &UndeliveredLoans(vec![undelivered]),
+            &UndeliveredGrants(vec![undelivered]),
             "read",
         ),
-        on("Device, state", &UndeliveredLoans(Vec::new()), "malformed"),
+        on("Device, state", &UndeliveredGrants(Vec::new()), "malformed"),
     ];
 
     let many = |count: u8| {

@@ -24,7 +24,7 @@ fn frame(part: Part, body: &[u8]) -> Frame {
 }
 
 fn accepted(frame: &Frame) -> Value {
-    assert_eq!(Frame::read(&frame.encode()).as_ref(), Ok(frame));
+    assert_eq!(Frame::decode(&frame.encode()).as_ref(), Ok(frame));
     let head =
         json!({ "to": shown(&frame.to), "from": shown(&frame.from), "reply": shown(&frame.reply) });
     json!({ "head": head, "part": shown(&frame.part), "body": hex(&frame.body), "bytes": hex(&frame.encode()) })
@@ -32,7 +32,7 @@ fn accepted(frame: &Frame) -> Value {
 
 /// `zeros` more bytes of zero follow `bytes`.
 fn refused((name, bytes, zeros): (&str, Vec<u8>, usize)) -> Value {
-    let word = match Frame::read(&[&bytes[..], &vec![0; zeros]].concat()).expect_err(name) {
+    let word = match Frame::decode(&[&bytes[..], &vec![0; zeros]].concat()).expect_err(name) {
         DecodeError::TooLarge => "too_large",
         DecodeError::Newer(_) => "newer",
         DecodeError::Unknown | DecodeError::Malformed => "malformed",

@@ -4,7 +4,7 @@ use allod_protocol::{
     model::refusal::Refusal,
     peer::log::{self, HeadReceived},
     step::tx::StepError,
-    wire::header::{ENTRY_DOMAIN, Head, SignedHead},
+    wire::header::{ENTRY_DOMAIN, LogHead, SignedHead},
 };
 use serde_json::{Value, json};
 
@@ -18,7 +18,7 @@ use crate::{
 const COUNT: usize = 4;
 const NOW: u64 = T0 + 10_000;
 
-fn layout(head: &Head) -> Vec<u8> {
+fn layout(head: &LogHead) -> Vec<u8> {
     let numbers = [
         head.at.as_millis().to_le_bytes(),
         head.until.as_millis().to_le_bytes(),
@@ -34,12 +34,12 @@ fn layout(head: &Head) -> Vec<u8> {
     .concat()
 }
 
-fn signed(head: Head) -> SignedHead {
+fn signed(head: LogHead) -> SignedHead {
     head.sign(&Identity::of("lender").signing)
 }
 
 /// A signed head with something changed behind its signature.
-fn changed(head: Head, change: impl FnOnce(&mut Value)) -> SignedHead {
+fn changed(head: LogHead, change: impl FnOnce(&mut Value)) -> SignedHead {
     let mut parts = serde_json::to_value(signed(head)).unwrap();
     change(&mut parts);
     serde_json::from_value(parts).unwrap()
@@ -84,7 +84,7 @@ fn cases(log: &Log) -> Vec<(&'static str, SignedHead, &'static str)> {
         ("nothing at all", signed(at(0, NOW)), "old"),
         (
             "lower, with another hash",
-            signed(Head {
+            signed(LogHead {
                 hash: bytes32("other"),
                 ..at(COUNT - 1, NOW)
             }),
@@ -92,7 +92,7 @@ fn cases(log: &Log) -> Vec<(&'static str, SignedHead, &'static str)> {
         ),
         (
             "another hash",
-            signed(Head {
+            signed(LogHead {
                 hash: bytes32("other"),
                 ..level
             }),
@@ -100,7 +100,7 @@ fn cases(log: &Log) -> Vec<(&'static str, SignedHead, &'static str)> {
         ),
         (
             "of the holder's log",
-            signed(Head {
+            signed(LogHead {
                 log: Identity::of("holder").log,
                 ..level
             }),
@@ -161,7 +161,7 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
         let became = match home.step(NOW, &mut Stuck(STUCK), |tx| {
             log::receive_head(tx, &relationship, &head)
         }) {
-            Ok(HeadReceived::Level) => "level",
+            Ok(HeadReceived::Accepted) => "level",
             Ok(HeadReceived::Old | HeadReceived::Lower) => "old",
             Ok(HeadReceived::FromTheFuture) => "from_the_future",
             Ok(HeadReceived::Ahead) => "ahead",
@@ -253,7 +253,7 @@ fn heads_keep_to_their_vectors_and_a_lease_ends_when_it_ends() {
         log::receive(tx, &relationship, &log.entries[COUNT])?;
         log::receive_head(tx, &relationship, &longer)
     });
-    assert_eq!(became, Ok(HeadReceived::Level));
+    assert_eq!(became, Ok(HeadReceived::Accepted));
     let after_the_next_entry = json!({ "now": NOW, "head": shown(&longer), "outcome": "level" });
 
     let level = head(&log, COUNT, NOW);

@@ -36,7 +36,7 @@ pub fn schedule() -> KeySchedule {
         key("for scanner"),
         b"all that both sides said",
     )
-    .schedule()
+    .into_key_schedule()
 }
 
 pub fn tag() -> [u8; 32] {
@@ -113,7 +113,7 @@ impl Home {
             petname: their_name.to_owned(),
             their_profile: Profile {
                 name: their_name.to_owned(),
-                kind: NodeKind::Vendor,
+                kind: NodeKind::Company,
                 addresses: Vec::new(),
                 mailbox: 0,
             },
@@ -124,8 +124,8 @@ impl Home {
             their_log: theirs.log,
             signing: mine.signing,
             agreement: mine.agreement,
-            their_verify: theirs.signing.public().to_bytes(),
-            their_static: theirs.agreement.public(),
+            their_verify_key: theirs.signing.public().to_bytes(),
+            their_static_key: theirs.agreement.public(),
             keys: schedule(),
         };
 

@@ -12,7 +12,7 @@ use allod_protocol::{
     },
     peer::{
         entry_handler::Verdict,
-        log::{self, Received},
+        log::{self, EntryReceived},
         relationship::Side,
     },
     sharing::{
@@ -25,11 +25,11 @@ use allod_protocol::{
     },
     wire::{
         body::{
-            Acknowledged, CellContent, CellPlace, CellRef, Cells, CellsPayload, Closed, Granted,
+            Acknowledged, CellContent, CellContext, CellRef, Cells, CellsPayload, Closed, Granted,
             KeysChanged, KeysPayload, Paired, Revoked, Served, ServedOutcome, ServedPayload,
             WireBody, entry_aad,
         },
-        header::{ENTRY_DOMAIN, Head, Header, WireEntry},
+        header::{ENTRY_DOMAIN, Header, LogHead, WireEntry},
     },
 };
 use serde_json::{Value as Json, json};
@@ -80,7 +80,7 @@ impl Cell {
             record: None,
             epoch: 0,
             version,
-            agreement: allod_protocol::sharing::agreement::built_in(),
+            agreement: allod_protocol::sharing::agreement::built_in_hash(),
             key: "city key 0",
             value: Value::text(text),
         }
@@ -99,7 +99,7 @@ impl Cell {
 
     pub fn aad(&self) -> Vec<u8> {
         let selector = selector(self.selector);
-        CellPlace {
+        CellContext {
             relationship: &self.tag,
             log: self.log,
             grant: self.grant,
@@ -216,7 +216,7 @@ pub fn granted(id: GrantId, selectors: &[&str], mode: Mode) -> Granted {
         not_after: follows.then_some(at(NOT_AFTER)),
         lease_ms: follows.then_some(LEASE_MS),
         reads_per_hour: if follows { 0 } else { 60 },
-        agreement: allod_protocol::sharing::agreement::built_in(),
+        agreement: allod_protocol::sharing::agreement::built_in_hash(),
     }
 }
 
@@ -372,7 +372,7 @@ impl Making {
     pub fn keys(&self) -> ([u8; 32], SecretKey, SecretKey) {
         let (log, sequence) = self.keys_of;
         let (next, body, payload) =
-            ChainValue::from_bytes(self.chain).step(log.as_bytes(), sequence);
+            ChainValue::from_bytes(self.chain).advance(log.as_bytes(), sequence);
         let next = *next.to_bytes();
         if self.keys_swapped {
             (next, payload, body)
@@ -537,10 +537,10 @@ pub fn take(
     let mut relationship = home.relationship();
     home.step(now, &mut Stuck(STUCK), |tx| {
         match log::receive(tx, &relationship, entry)? {
-            Received::Known => Ok(("known", None)),
-            Received::TooEarly => Ok(("too_early", None)),
-            Received::Fork => Ok(("fork", None)),
-            Received::New(verified) => {
+            EntryReceived::Known => Ok(("known", None)),
+            EntryReceived::TooEarly => Ok(("too_early", None)),
+            EntryReceived::Fork => Ok(("fork", None)),
+            EntryReceived::New(verified) => {
                 let verdict = admission::admit(tx, &mut relationship, *verified)?;
                 let live = match tx.take_notes().pop() {
                     Some(Note::Served {
@@ -575,11 +575,11 @@ pub fn read(home: &mut Home, now: u64, path: &str) -> Result<String, StepError> 
 }
 
 /// The lender's head over this many entries.
-pub fn head(log: &Log, count: usize, millis: u64) -> Head {
+pub fn head(log: &Log, count: usize, millis: u64) -> LogHead {
     let hash = log.entries[..count].last().map_or([0; 32], hash_of);
     let sequence = u64::try_from(count).unwrap();
     let log = Identity::of("lender").log;
-    Head {
+    LogHead {
         log,
         sequence,
         hash,

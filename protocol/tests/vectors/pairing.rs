@@ -131,12 +131,12 @@ fn pairing_on_the_channel_keeps_to_its_vector() {
     let (inviter, fourth) = inviter.on_third(&third, &mut TestRng::seeded(5)).unwrap();
     let (scanner, fifth) = scanner.on_fourth(&fourth, &mut TestRng::seeded(6)).unwrap();
     let Paired {
-        rs,
+        secret: rs,
         transcript: tag,
         ..
     } = inviter.on_fifth(&fifth).unwrap();
     assert_eq!(scanner.transcript, tag);
-    let KeySchedule { profile_key, .. } = rs.schedule();
+    let KeySchedule { profile_key, .. } = rs.into_key_schedule();
 
     let of_scanner = sealed_profile(
         &profile_key,
@@ -216,7 +216,7 @@ impl Invited {
         let pairings = &mut self.pairings;
         self.home
             .step(now, &mut self.rng, |tx| {
-                pairings.request(tx, link, request, &profile)
+                pairings.on_request(tx, link, request, &profile)
             })
             .unwrap()
     }
@@ -246,7 +246,10 @@ impl Invited {
 
     fn fifth(&mut self, sealed: &Sealed) -> Option<PairAnswer> {
         let (paired, attempt, noise) = self.up_to_fifth();
-        let profile = sealed(&paired.rs.schedule().profile_key, &paired.transcript);
+        let profile = sealed(
+            &paired.secret.into_key_schedule().profile_key,
+            &paired.transcript,
+        );
         self.ask(
             T0,
             LINK,

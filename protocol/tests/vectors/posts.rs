@@ -12,7 +12,7 @@ use allod_protocol::{
         extras::WithinLimits,
         header::Hash,
         offer::{Criterion, Hours, Offer, Price, Rate},
-        post::{Choice, Inbox, Need, Post, Quote, Seller, SignedOffer, Wish, Withdrawal},
+        post::{Choice, Inbox, Need, Post, Quote, SellerSignature, SignedOffer, Wish, Withdrawal},
     },
 };
 use serde::Serialize;
@@ -84,7 +84,7 @@ fn inbox(name: &str, markets: &[&str]) -> Inbox {
     let address = |url: &&str| {
         let market = MarketUrl::parse(url).unwrap();
         BoxAddress {
-            name: BoxSecret::at(&key(name), &market).name(),
+            name: BoxSecret::derive(&key(name), &market).name(),
             market,
         }
     };
@@ -112,12 +112,12 @@ fn wish() -> Wish {
     }
 }
 
-fn seller(domain: &str, signed_as: &'static str, parts: &impl Serialize) -> Seller {
+fn seller(domain: &str, signed_as: &'static str, parts: &impl Serialize) -> SellerSignature {
     let key = SigningIdentity::from_bytes(&bytes32("domain"));
     let signature = key
-        .sign(signed_as, &Seller::statement(domain, parts))
+        .sign(signed_as, &SellerSignature::statement(domain, parts))
         .into();
-    Seller {
+    SellerSignature {
         domain: domain.into(),
         key: key.public().to_bytes(),
         signature,
@@ -126,7 +126,11 @@ fn seller(domain: &str, signed_as: &'static str, parts: &impl Serialize) -> Sell
 
 fn signed_by(domain: &str, offer: Offer, inbox: Inbox, wish: Option<Hash>) -> SignedOffer {
     SignedOffer {
-        seller: seller(domain, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish)),
+        seller: seller(
+            domain,
+            SignedOffer::SIGNATURE_DOMAIN,
+            &(&offer, &inbox, &wish),
+        ),
         offer,
         inbox,
         wish,
@@ -141,7 +145,7 @@ fn quote(domain: &str, inside: &SignedOffer, to: &Wish) -> Quote {
     let wish = wish().hash();
     let envelope = Quote::seal(inside, to, &mut TestRng::seeded(7)).unwrap();
     Quote {
-        seller: seller(domain, Quote::SIGNED_AS, &(&wish, &envelope)),
+        seller: seller(domain, Quote::SIGNATURE_DOMAIN, &(&wish, &envelope)),
         wish,
         envelope,
     }
@@ -187,7 +191,7 @@ fn changed<T>(mut value: T, change: impl FnOnce(&mut T)) -> T {
 
 /// What the post's receiver makes of it.
 fn outcome(bytes: &[u8]) -> &'static str {
-    match Post::read(bytes) {
+    match Post::decode(bytes) {
         Ok(Post::Quote(quote)) if quote.open(receiver("person")).is_none() => "does_not_open",
         Ok(Post::Choice(envelope)) if Choice::open(&envelope, receiver("shop")).is_none() => {
             "does_not_open"
@@ -294,11 +298,11 @@ fn broken() -> Vec<(&'static str, Vec<u8>)> {
         ),
         (
             "a withdrawal from no board",
-            withdrawal(Vec::new(), Withdrawal::SIGNED_AS),
+            withdrawal(Vec::new(), Withdrawal::SIGNATURE_DOMAIN),
         ),
         (
             "a withdrawal that is signed as an offer",
-            withdrawal(vec![area("FR")], SignedOffer::SIGNED_AS),
+            withdrawal(vec![area("FR")], SignedOffer::SIGNATURE_DOMAIN),
         ),
         (
             "a quote that was moved to another wish",
@@ -326,7 +330,7 @@ fn posts_keep_to_their_vectors() {
         ),
         (
             "a withdrawal",
-            withdrawal(vec![area("FR")], Withdrawal::SIGNED_AS),
+            withdrawal(vec![area("FR")], Withdrawal::SIGNATURE_DOMAIN),
             "taken",
         ),
         ("a quote", sealed(DOMAIN, &inside), "taken"),
@@ -413,7 +417,7 @@ fn the_largest_wish_offer_quote_and_choice_fit_their_sizes() {
         .find(Offer::is_within_limits)
         .unwrap();
     assert!(
-        allod_protocol::model::codec::Coded::encoded_bytes(&largest) > OFFER_CONTENT_MAX_BYTES - 8
+        allod_protocol::model::codec::Coded::encoded_len(&largest) > OFFER_CONTENT_MAX_BYTES - 8
     );
     let domain = [63, 63, 63, 61].map(|length| "d".repeat(length)).join(".");
     let standing = Post::Offer(Box::new(signed_by(

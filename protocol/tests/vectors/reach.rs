@@ -6,18 +6,18 @@ use allod_crypto::{
 };
 use allod_protocol::{
     model::{
-        address::dial_address,
+        address::parse_multiaddr,
         id::{GrantId, LogId, RouteId},
         limits::KEPT_SMALL_BYTES,
         market::{BoxSecret, MarketUrl},
     },
     peer::platform::Platform,
-    peer::{boxes, pairing::invitation::read_invitation},
+    peer::{boxes, pairing::invitation::parse_scanned},
     wire::{
         body::{Acknowledged, Revoked},
-        kept::{Binding, Kept},
-        recall::{LoanOutcome, Recall, RecallBinding, Recalled, Receipt, Sweep},
-        session::Sync,
+        kept::{KeptBinding, KeptMessage},
+        recall::{Recall, RecallBinding, RecallOutcome, RecallReceipt, RecalledGrant, Sweep},
+        session::SyncMessage,
     },
 };
 use serde_json::{Value, json};
@@ -26,7 +26,7 @@ use crate::{TestRng, bodies::at, bytes16, bytes32, check, hex, key, shown};
 
 /// Invitations and a code, each with the boxes that it names and those that a scanner uses.
 fn texts() -> Vec<Value> {
-    let address = dial_address("/ip4/192.168.1.2/tcp/4001").unwrap();
+    let address = parse_multiaddr("/ip4/192.168.1.2/tcp/4001").unwrap();
     let many = [
         "https://a.example",
         "https://a.example",
@@ -70,7 +70,7 @@ fn texts() -> Vec<Value> {
             .unwrap()
             .to_text()
         } else {
-            let made = Invitation::named(
+            let made = Invitation::new_named(
                 bytes32("bundle hash"),
                 ways,
                 1_795_000_000,
@@ -78,7 +78,7 @@ fn texts() -> Vec<Value> {
             );
             made.unwrap().to_text().to_string()
         };
-        let used = shown(&read_invitation(&text).unwrap().boxes(Platform::Computer));
+        let used = shown(&parse_scanned(&text).unwrap().boxes_for(Platform::Computer));
         json!({ "name": name, "has_address": has_address, "markets": markets, "text": text, "used": used })
     };
     cases.into_iter().map(case).collect()
@@ -98,7 +98,7 @@ fn recalls() -> Value {
         id: bytes16("sweep"),
         at: at(1_795_000_000_000),
     });
-    let loan = |name: &str, selectors: &[u16]| Recalled {
+    let loan = |name: &str, selectors: &[u16]| RecalledGrant {
         at: at(1_795_000_000_000),
         revoked: Revoked {
             grant: GrantId::from_bytes(bytes16(name)),
@@ -107,7 +107,7 @@ fn recalls() -> Value {
     };
     let signed = |loans, by: &SigningIdentity| {
         Recall::new(loans, sweep, binding, |bytes| {
-            by.sign(Recall::SIGNED_AS, bytes)
+            by.sign(Recall::SIGNATURE_DOMAIN, bytes)
         })
     };
     let seal = |recall: &Recall| recall.seal(route, binding, &mut TestRng::named("recall"));
@@ -148,25 +148,27 @@ fn recalls() -> Value {
         json!({ "name": name, "bytes": hex(&seal(&recall)) })
     });
 
-    let outcomes = vec![LoanOutcome::Purged, LoanOutcome::Ended];
-    let seal_receipt = |receipt: &Receipt| receipt.seal(binding, &mut TestRng::named("receipt"));
-    let open_receipt =
-        |receipt: &Receipt| Receipt::open(&seal_receipt(receipt), &recall, binding, &live.public());
-    let receipt = Receipt::new(outcomes.clone(), &recall, binding, &live);
+    let outcomes = vec![RecallOutcome::Purged, RecallOutcome::Ended];
+    let seal_receipt =
+        |receipt: &RecallReceipt| receipt.seal(binding, &mut TestRng::named("receipt"));
+    let open_receipt = |receipt: &RecallReceipt| {
+        RecallReceipt::open(&seal_receipt(receipt), &recall, binding, &live.public())
+    };
+    let receipt = RecallReceipt::new(outcomes.clone(), &recall, binding, &live);
     assert_eq!(open_receipt(&receipt).as_ref(), Some(&receipt));
     let another = signed(vec![loan("three", &[0]), loan("four", &[0])], &lender);
     let refused_receipts = [
         (
             "signed with another key",
-            Receipt::new(outcomes.clone(), &recall, binding, &other),
+            RecallReceipt::new(outcomes.clone(), &recall, binding, &other),
         ),
         (
             "of another recall",
-            Receipt::new(outcomes, &another, binding, &live),
+            RecallReceipt::new(outcomes, &another, binding, &live),
         ),
         (
             "with one outcome too few",
-            Receipt::new(vec![LoanOutcome::Purged], &recall, binding, &live),
+            RecallReceipt::new(vec![RecallOutcome::Purged], &recall, binding, &live),
         ),
     ];
     let refused_receipts = refused_receipts.map(|(name, receipt)| {
@@ -184,12 +186,12 @@ fn recalls() -> Value {
 
 #[test]
 fn boxes_and_kept_messages_keep_to_their_vectors() {
-    let seed = boxes::seed(&bytes32("signing"));
+    let seed = boxes::derive_seed(&bytes32("signing"));
     let market = MarketUrl::parse("market.example").unwrap();
-    let secret = BoxSecret::at(&seed, &market);
+    let secret = BoxSecret::derive(&seed, &market);
     let [writers_log, readers_log] =
         ["writer's log", "reader's log"].map(|name| LogId::from_bytes(bytes16(name)));
-    let binding = Binding {
+    let binding = KeptBinding {
         tag: bytes32("tag"),
         writer: Role::Inviter,
         writers_log,
@@ -201,23 +203,26 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
         hash: bytes32("newest"),
     };
 
-    let with = |count| Kept {
+    let with = |count| KeptMessage {
         at: at(1_795_000_000_000),
-        sync: Sync {
+        sync: SyncMessage {
             have: vec![have; count],
-            ..Sync::nothing()
+            ..SyncMessage::empty()
         },
     };
-    let seal = |kept: &Kept, forward, binding| {
+    let seal = |kept: &KeptMessage, forward, binding| {
         kept.seal(
             &key(forward),
             &binding,
-            boxes::slot(&seed),
+            boxes::derive_slot(&seed),
             &mut TestRng::named("kept"),
         )
     };
     let post = seal(&with(1), "forward", binding);
-    assert_eq!(Kept::open(&post, &key("forward"), &binding), Some(with(1)));
+    assert_eq!(
+        KeptMessage::open(&post, &key("forward"), &binding),
+        Some(with(1))
+    );
 
     let another = LogId::from_bytes(bytes16("another log"));
     let refused = [
@@ -230,7 +235,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
             seal(
                 &with(1),
                 "forward",
-                Binding {
+                KeptBinding {
                     tag: bytes32("other tag"),
                     ..binding
                 },
@@ -241,7 +246,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
             seal(
                 &with(1),
                 "forward",
-                Binding {
+                KeptBinding {
                     writer: Role::Scanner,
                     ..binding
                 },
@@ -252,7 +257,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
             seal(
                 &with(1),
                 "forward",
-                Binding {
+                KeptBinding {
                     writers_log: another,
                     ..binding
                 },
@@ -263,7 +268,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
             seal(
                 &with(1),
                 "forward",
-                Binding {
+                KeptBinding {
                     readers_log: another,
                     ..binding
                 },
@@ -276,7 +281,11 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
     ];
 
     let refused = refused.map(|(name, post)| {
-        assert_eq!(Kept::open(&post, &key("forward"), &binding), None, "{name}");
+        assert_eq!(
+            KeptMessage::open(&post, &key("forward"), &binding),
+            None,
+            "{name}"
+        );
         json!({ "name": name, "post": hex(&post) })
     });
     check(
@@ -287,11 +296,11 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
         json!({
             "box": {
                 "live_seed": hex(&bytes32("signing")), "market": market, "secret": hex(secret.expose()),
-                "name": hex(&secret.name().0), "slot": hex(&boxes::slot(&seed)),
+                "name": hex(&secret.name().0), "slot": hex(&boxes::derive_slot(&seed)),
             },
             "backup": {
                 "backup_key": hex(&bytes32("backup")), "market": market,
-                "secret": hex(BoxSecret::of_backup(&key("backup"), &market).expose()),
+                "secret": hex(BoxSecret::for_backup(&key("backup"), &market).expose()),
             },
             "texts": texts(),
             "kept": {

@@ -89,11 +89,12 @@ fn a_change_of_keys_keeps_to_its_vector() {
     });
 
     // Entry 40 of the inviter's log is the first after `Finish`.
-    let keys = RelationshipSecret::next(&before, ss_inviter, ss_scanner, &context).schedule();
+    let keys =
+        RelationshipSecret::next(&before, ss_inviter, ss_scanner, &context).into_key_schedule();
     let log = bytes16("lender log");
     let chain = keys.chain_of(Role::Inviter).duplicate();
     let first = hex(chain.to_bytes().as_slice());
-    let (next, body_key, payload_key) = chain.step(&log, 40);
+    let (next, body_key, payload_key) = chain.advance(&log, 40);
     let mut made = json!({
         "session_psk": hex(keys.session_psk.expose()), "rekey_key_after": hex(keys.rekey_key.expose()),
         "hint_key": hex(keys.hint_key.expose()), "chain_scanner": hex(keys.chain_scanner.to_bytes().as_slice()),

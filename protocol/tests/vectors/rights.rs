@@ -3,7 +3,7 @@
 use allod_crypto::XWingSecret;
 use allod_protocol::{
     dispatch::kinds::Body,
-    exchanges::rights::{AnswerKey, Contents, Item, Place, Requested, Right},
+    exchanges::rights::{AnswerKey, Contents, Item, PartBinding, Requested, Right},
     model::{codec::DecodeError, value::Value},
 };
 use serde_json::json;
@@ -16,7 +16,7 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
     let seed = bytes32("answer key");
     let request = bytes16("request").into();
     let secret = || XWingSecret::from_bytes(&seed);
-    let place = Place {
+    let place = PartBinding {
         tag: &tag(),
         request,
         part: 1,
@@ -37,12 +37,12 @@ fn requests_and_a_sealed_part_keep_to_their_vectors() {
     );
 
     for elsewhere in [
-        Place { part: 0, ..place },
-        Place {
+        PartBinding { part: 0, ..place },
+        PartBinding {
             tag: &[0; 32],
             ..place
         },
-        Place {
+        PartBinding {
             request: [0; 16].into(),
             ..place
         },

@@ -17,7 +17,8 @@ use allod_protocol::{
         body::Acknowledged,
         header::WireEntry,
         session::{
-            Offer, RESTORE_GENERATION, Resumption, SessionAnswer, SessionId, SessionRequest, Sync,
+            LogOffer, RESTORE_GENERATION, Resumption, SessionAnswer, SessionId, SessionRequest,
+            SyncMessage,
         },
     },
 };
@@ -94,7 +95,7 @@ fn asked(home: &mut Home, generation: u32, noise: &[u8]) -> (Sessions, Option<Ve
     let mut sessions = Sessions::default();
     let answer = home
         .step(NOW, &mut TestRng::named("welcome"), |tx| {
-            let keys = restore::keys_to_answer(tx, &relationship, generation)?;
+            let keys = restore::keys_for_answer(tx, &relationship, generation)?;
             Ok(
                 keys.and_then(|keys| {
                     sessions.answer_hello(tx, &relationship, live(), &keys, noise)
@@ -115,13 +116,13 @@ fn session() -> (SessionKeys, Sessions) {
     (initiator.finish(&noise).unwrap().0, sessions)
 }
 
-fn sync(log: &Log, count: usize, entries: Vec<WireEntry>) -> Sync {
+fn sync(log: &Log, count: usize, entries: Vec<WireEntry>) -> SyncMessage {
     let have = Acknowledged {
         log: Identity::of("holder").log,
         sequence: 0,
         hash: [0; 32],
     };
-    Sync {
+    SyncMessage {
         heads: vec![head(log, count, NOW).sign(&Identity::of("lender").signing)],
         have: vec![have],
         entries,
@@ -187,7 +188,7 @@ fn lender_asks(log: &Log) -> Value {
     crate::log::take(&mut home, NOW, &log.entries[3]).unwrap();
     let answer = home
         .step(NOW, &mut TestRng::named("answer"), |tx| {
-            Ok(sessions.message(tx, live(), Some(0), None)?)
+            Ok(sessions.build_message(tx, live(), Some(0), None)?)
         })
         .unwrap()
         .unwrap();
@@ -195,7 +196,7 @@ fn lender_asks(log: &Log) -> Value {
         panic!("no answer")
     };
     let plain = keys.open_message(0, MessageKind::Answer, &sealed).unwrap();
-    let said = Sync::decode(&plain).unwrap();
+    let said = SyncMessage::decode(&plain).unwrap();
     assert_eq!(said.have[0].sequence, 4);
     assert_eq!(
         said.proof,
@@ -241,11 +242,11 @@ fn lender_was_put_back() -> Value {
     };
 
     let (keys, _) = initiator.finish(&noise).unwrap();
-    let offer = Offer {
+    let offer = LogOffer {
         log: LogId::from_bytes(bytes16("new log")),
         chain: bytes32("new chain"),
     };
-    let says = Resumption::of(Some(offer), Sync::nothing());
+    let says = Resumption::new(Some(offer), SyncMessage::empty());
     let sealed = sealed(&keys, 0, &says.encode(), "request");
     let heard = sessions.open_request(live(), 0, &sealed).unwrap();
     assert_eq!(
@@ -276,11 +277,11 @@ fn holder_asks() -> Value {
         &bytes16("session of the holder"),
     ]
     .concat();
-    let keys = relationship.speaking();
+    let keys = relationship.hello_keys();
 
     let hello = home
         .step(NOW, &mut TestRng::given(&drawn), |tx| {
-            Ok(sessions.hello(tx, &relationship, keys, LINK, OutboundId(9)))
+            Ok(sessions.start_handshake(tx, &relationship, keys, LINK, OutboundId(9)))
         })
         .unwrap()
         .unwrap();
@@ -311,7 +312,7 @@ fn holder_asks() -> Value {
     .unwrap();
     let taken = sessions.take_hello(OutboundId(9)).unwrap();
     assert_eq!(
-        sessions.welcomed(taken, &noise, std::time::Duration::ZERO),
+        sessions.finish_handshake(taken, &noise, std::time::Duration::ZERO),
         Ok(SessionRef {
             id: session,
             link: LINK
@@ -320,7 +321,7 @@ fn holder_asks() -> Value {
 
     let request = home
         .step(NOW, &mut TestRng::named("request of the holder"), |tx| {
-            Ok(sessions.message(
+            Ok(sessions.build_message(
                 tx,
                 SessionRef {
                     id: session,
@@ -340,7 +341,8 @@ fn holder_asks() -> Value {
         panic!("no request")
     };
 
-    let said = Sync::decode(&keys.open_message(0, MessageKind::Request, &sealed).unwrap()).unwrap();
+    let said =
+        SyncMessage::decode(&keys.open_message(0, MessageKind::Request, &sealed).unwrap()).unwrap();
     json!({
         "prologue": hex(&prologue), "hello_dice": hex(&rng("hello of the holder")), "hello": hex(&hello),
         "welcome_dice": hex(&rng("welcome of the lender")), "welcome": hex(&SessionAnswer::Welcome { noise }.encode()),
@@ -423,7 +425,7 @@ fn refused_hellos() -> Vec<Value> {
     let (mut sessions, first) = asked(&mut home, 0, &good);
     assert!(first.is_some());
     let again = home.step(NOW, &mut TestRng::named("welcome"), |tx| {
-        let keys = relationship.speaking();
+        let keys = relationship.hello_keys();
         Ok(sessions.answer_hello(tx, &relationship, live(), keys, &good))
     });
     assert_eq!(again.unwrap(), None);
@@ -456,7 +458,7 @@ fn requests(log: &Log) -> Vec<Value> {
     let entry = log.entries[0].clone();
     let with = |heads: usize, have: usize, entries: usize| {
         let one = sync(log, 0, Vec::new());
-        Sync {
+        SyncMessage {
             heads: vec![one.heads[0].clone(); heads],
             have: vec![one.have[0]; have],
             entries: vec![

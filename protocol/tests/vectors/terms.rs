@@ -4,9 +4,9 @@ use allod_crypto::{Role, SigningIdentity};
 use allod_protocol::{
     model::codec::Coded,
     sharing::terms::{
-        DomainSignature, Negotiation, Parties, Party, SIGNED_AS, Text,
+        DomainSignature, Negotiation, Parties, Party, SIGNED_AS, TermsText,
         Verb::{self, Accept, Counter, Decline, Proffer},
-        clauses::Ready,
+        clauses::PredefinedClause,
         text_hash,
     },
 };
@@ -31,10 +31,10 @@ fn parties() -> Parties {
 }
 
 pub fn negotiation(verbs: &[Verb], for_ask: bool) -> Negotiation {
-    let text = |word| Text {
+    let text = |word| TermsText {
         salt: bytes16(word),
         clauses: [word, "no-ads"]
-            .map(|word| Ready::named(word).unwrap().clause())
+            .map(|word| PredefinedClause::by_keyword(word).unwrap().to_clause())
             .into(),
     };
     let mut body = Negotiation {
@@ -73,7 +73,7 @@ fn terms_keep_to_their_vectors() {
         ("the counter-offer is refused", negotiation(&[Proffer, Counter, Decline, Accept], false)),
     ]
     .map(|(name, body)| {
-        assert!(body.verifies(&parties) && !body.verifies(&Parties { tag: [0; 32], ..parties }), "{name}");
+        assert!(body.is_valid(&parties) && !body.is_valid(&Parties { tag: [0; 32], ..parties }), "{name}");
         let statements: Vec<String> = body.statements(&parties).iter().map(|one| hex(one)).collect();
         json!({ "name": name, "bytes": hex(&body.encode()), "text_hash": hex(&text_hash(body.text())),
             "statements": statements, "agreement": hex(&body.agreement(&parties).unwrap()) })

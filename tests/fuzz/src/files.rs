@@ -7,7 +7,7 @@ use allod_core::failure::Failure;
 use allod_formats::{
     import::{
         self, Archive, Format, Hints, Records, health,
-        mail::{Head, Provider, Survey},
+        mail::{HeaderSummary, Provider, Survey},
     },
     json, offer, payee, reply,
 };
@@ -24,7 +24,7 @@ use tokio::io::AsyncReadExt;
 /// Reads it twice: the same bytes give the same records, each within the limits of records.
 fn imported(bytes: &[u8], format: Option<Format>, name: &str, kind: &str) {
     let kind = Kind::parse(kind).expect("a kind");
-    let hints = Hints::of(name, format, Some(&kind));
+    let hints = Hints::new(name, format, Some(&kind));
     let once = import::read(bytes, hints);
     assert_eq!(
         once,
@@ -74,7 +74,7 @@ pub fn offer_file(bytes: &[u8]) {
 pub fn label(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let (counterparty, description) = text.split_once('\n').unwrap_or(("", &text));
-    if let Some(found) = payee::of(counterparty, description) {
+    if let Some(found) = payee::from_label(counterparty, description) {
         assert!(
             !found.name.is_empty()
                 && found.name.len() <= 400
@@ -136,7 +136,7 @@ readers! {
 /// when it comes again.
 pub fn health(bytes: &[u8]) {
     imported(bytes, Some(Format::AppleHealth), "export.xml", "health");
-    let Ok(read) = import::read(bytes, Hints::of("", Some(Format::AppleHealth), None)) else {
+    let Ok(read) = import::read(bytes, Hints::new("", Some(Format::AppleHealth), None)) else {
         return;
     };
 
@@ -156,7 +156,7 @@ pub fn health(bytes: &[u8]) {
                         .1,
                 )
             };
-            health::Series::of_record(item.record.id.as_str(), field)
+            health::Series::from_record(item.record.id.as_str(), field)
         };
         records.iter().filter_map(series).collect()
     };
@@ -185,11 +185,11 @@ pub fn archive(bytes: &[u8]) {
 /// for two senders.
 pub fn mail(mut bytes: &[u8]) {
     assert!(
-        Head::parse(
+        HeaderSummary::parse(
             bytes,
-            &Provider::of("ana@post.example", "imap.post.example")
+            &Provider::new("ana@post.example", "imap.post.example")
         )
-        .is_sound()
+        .is_well_formed()
     );
 
     let survey = Survey::read(&mut bytes).expect("memory can be read");
@@ -206,10 +206,11 @@ pub fn mail(mut bytes: &[u8]) {
 /// A whole mail that may answer a letter or hold a bill. What is shown of it is short, and has no
 /// control characters.
 pub fn reply(bytes: &[u8]) {
-    let read = reply::Contents::of(bytes, &["r-12345678".to_owned()]);
-    for read in std::iter::once(read).chain(reply::receive(reply::REPLY.replay(bytes, b""))) {
+    let read = reply::MailContents::parse(bytes, &["r-12345678".to_owned()]);
+    for read in std::iter::once(read).chain(reply::receive(reply::REPLY_JOB.replay(bytes, b""))) {
         assert!(
-            read.text.chars().count() <= reply::TEXT_MAX && read.files.len() <= reply::FILES_MAX
+            read.text.chars().count() <= reply::TEXT_MAX_CHARS
+                && read.files.len() <= reply::FILES_MAX
         );
         assert!(
             !read
@@ -223,15 +224,15 @@ pub fn reply(bytes: &[u8]) {
         }));
     }
 
-    let unwrapped = import::paper::mail::Unwrapped::of(bytes);
-    let received = import::paper::mail::receive(import::paper::mail::UNWRAP.replay(bytes, b""));
+    let unwrapped = import::paper::mail::Unwrapped::parse(bytes);
+    let received = import::paper::mail::receive(import::paper::mail::UNWRAP_JOB.replay(bytes, b""));
     for all in std::iter::once(unwrapped).chain(received) {
         assert!(all.files.len() <= import::paper::mail::FILES_MAX && !all.reading.is_exact);
         assert!(
             all.reading
                 .fields("")
                 .into_iter()
-                .all(|(_, value)| value.checked().is_ok())
+                .all(|(_, value)| value.validated().is_ok())
         );
     }
 }
@@ -244,7 +245,7 @@ pub fn mcp(bytes: &[u8]) {
         .build()
         .expect("a runtime");
     let (output, mut written) = tokio::io::duplex(1 << 16);
-    let client = Client::inside(allod_core::computer::COMPUTER);
+    let client = Client::detached(allod_core::computer::COMPUTER);
     let mut lines = String::new();
     let serving = allod_cli::serve_mcp(client, (Cursor::new(bytes.to_vec()), output));
     let (_, read) =
@@ -262,7 +263,7 @@ pub fn control(bytes: &[u8]) {
         for expected in Type::iter() {
             if let Ok(value) = json::from_json(expected, &read) {
                 assert_eq!(Value::decode(&value.encode()).as_ref(), Ok(&value));
-                let shown = json::to_typed(&value);
+                let shown = json::to_typed_json(&value);
                 assert_eq!(
                     json::from_json(expected, &shown).as_ref(),
                     Ok(&value),

@@ -3,9 +3,9 @@
 use allod_core::failure::Failure;
 use allod_formats::import::{
     confined::{self, RECORDS},
-    mail::{HEADS, Heads},
-    opening::{self, Inside, OPEN},
-    paper::{self, PAPER, Paper},
+    mail::{HEADERS_JOB, HeaderReader},
+    opening::{self, OPEN_JOB, Opened},
+    paper::{self, PAPER_JOB, Paper},
 };
 use allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
 
@@ -27,7 +27,7 @@ pub fn frames(bytes: &[u8]) {
                     record
                         .fields
                         .iter()
-                        .all(|(_, value)| value.clone().checked().is_ok())
+                        .all(|(_, value)| value.clone().validated().is_ok())
                 );
             }
 
@@ -47,27 +47,27 @@ pub fn frames(bytes: &[u8]) {
         Err(_) => {}
     }
 
-    if let Ok(heads) = Heads::receive(HEADS.replay(bytes, FILE), 1) {
+    if let Ok(heads) = HeaderReader::receive(HEADERS_JOB.replay(bytes, FILE), 1) {
         assert!(heads.len() == 1 && !heads[0].subject.contains(char::is_control));
     }
 
-    if let Ok(Some((format, reading))) = paper::receive(PAPER.replay(bytes, FILE)) {
+    if let Ok(Some((format, reading))) = paper::receive(PAPER_JOB.replay(bytes, FILE)) {
         let paper = Paper {
             original: paper::fingerprint(FILE),
-            bytes: 1,
+            size_bytes: 1,
             file_name: String::new(),
             format,
-            reading,
+            content: reading,
         };
         assert!(
             paper
                 .fields()
                 .into_iter()
-                .all(|(_, value)| value.checked().is_ok())
+                .all(|(_, value)| value.validated().is_ok())
         );
     }
 
-    if let Ok(Inside::Archive(members)) = opening::receive(OPEN.replay(bytes, FILE)) {
+    if let Ok(Opened::Archive(members)) = opening::receive(OPEN_JOB.replay(bytes, FILE)) {
         let kept: usize = members
             .flatten()
             .map(|member| member.content.map_or(0, |content| content.len()))

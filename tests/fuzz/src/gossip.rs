@@ -12,7 +12,7 @@ pub fn gossip(bytes: &[u8]) {
     if let Ok(request) = Request::decode(bytes) {
         assert_eq!(request.encode(), bytes);
     }
-    if let Some(page) = NoticePage::read(bytes) {
+    if let Some(page) = NoticePage::decode_checked(bytes) {
         assert_eq!(page.encode(), bytes);
         page.notices.iter().for_each(|bytes| notice(bytes));
     }

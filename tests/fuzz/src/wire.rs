@@ -17,8 +17,8 @@ use allod_protocol::{
         value::{Type, Value},
     },
     peer::{
-        log::{OwnLog, TheirLog},
-        pairing::invitation::read_invitation,
+        log::{OwnLog, PeerLog},
+        pairing::invitation::parse_scanned,
         relationship::{PeerRef, Relationship},
     },
     record::Counts,
@@ -30,11 +30,11 @@ use allod_protocol::{
         frame::Frame,
         header::{Header, SignedHead, WireEntry},
         hint,
-        kept::{Binding, Kept},
+        kept::{KeptBinding, KeptMessage},
         pair::{PairAnswer, PairRequest},
         post::Post,
-        recall::{Recall, RecallBinding, Receipt},
-        session::{Resumption, SessionAnswer, SessionRequest, Sync},
+        recall::{Recall, RecallBinding, RecallReceipt},
+        session::{Resumption, SessionAnswer, SessionRequest, SyncMessage},
     },
 };
 use strum::IntoEnumIterator;
@@ -82,8 +82,8 @@ pub fn counter_code(bytes: &[u8]) {
             "no code is an invitation"
         );
     }
-    if let Ok(read) = read_invitation(&String::from_utf8_lossy(bytes)) {
-        let again = read_invitation(&read.to_text()).expect("what we write, we read");
+    if let Ok(read) = parse_scanned(&String::from_utf8_lossy(bytes)) {
+        let again = parse_scanned(&read.to_text()).expect("what we write, we read");
         assert_eq!(again.to_text(), read.to_text());
     }
 }
@@ -94,7 +94,7 @@ pub fn post(bytes: &[u8]) {
     for size in [0, WISH_BYTES, CHOICE_BYTES, QUOTE_BYTES] {
         let mut padded = bytes.to_vec();
         padded.resize(size.max(bytes.len()), 0);
-        if let Ok(read) = Post::read(&padded) {
+        if let Ok(read) = Post::decode(&padded) {
             assert_eq!(read.encode(), padded);
         }
     }
@@ -113,7 +113,7 @@ pub fn pairing(bytes: &[u8]) {
 pub fn session(bytes: &[u8]) {
     coded::<SessionRequest>(bytes);
     coded::<SessionAnswer>(bytes);
-    coded::<Sync>(bytes);
+    coded::<SyncMessage>(bytes);
     coded::<Resumption>(bytes);
 }
 
@@ -136,7 +136,7 @@ pub fn entry(bytes: &[u8]) {
         payload,
     };
     assert!(
-        entry.verified(&VerifyKey::from_bytes([7; 32])).is_none(),
+        entry.verify(&VerifyKey::from_bytes([7; 32])).is_none(),
         "nobody signed it"
     );
 }
@@ -160,7 +160,7 @@ pub fn body(bytes: &[u8]) {
     if let Some((kind, bytes)) = bytes.split_first()
         && let Ok((read, extras)) = Body::decode_with_extras(u16::from(*kind), bytes)
     {
-        assert_eq!(extras.behind(read.encode()), bytes);
+        assert_eq!(extras.append_to(read.encode()), bytes);
         assert!(!read.name().is_empty());
     }
 }
@@ -168,9 +168,9 @@ pub fn body(bytes: &[u8]) {
 /// Signed heads.
 pub fn head(bytes: &[u8]) {
     coded::<SignedHead>(bytes);
-    if let Some(signed) = coded::<Sync>(bytes).and_then(|sync| sync.heads.first().cloned()) {
+    if let Some(signed) = coded::<SyncMessage>(bytes).and_then(|sync| sync.heads.first().cloned()) {
         assert!(
-            signed.verified(&VerifyKey::from_bytes([7; 32])).is_none(),
+            signed.verify(&VerifyKey::from_bytes([7; 32])).is_none(),
             "nobody signed it"
         );
     }
@@ -178,7 +178,7 @@ pub fn head(bytes: &[u8]) {
 
 /// The frames of a link through a market.
 pub fn box_frame(bytes: &[u8]) {
-    if let Ok(frame) = Frame::read(bytes) {
+    if let Ok(frame) = Frame::decode(bytes) {
         assert_eq!(frame.encode(), bytes, "two encodings mean the same");
         assert!(frame.body.len() <= frame.part.body_max_bytes());
     }
@@ -199,9 +199,9 @@ pub fn hint(bytes: &[u8]) {
 /// A kept message, a recall or its receipt: its plaintext, and a post that anybody may have put
 /// into a box.
 pub fn kept(bytes: &[u8]) {
-    coded::<Kept>(bytes);
+    coded::<KeptMessage>(bytes);
     coded::<Recall>(bytes);
-    coded::<Receipt>(bytes);
+    coded::<RecallReceipt>(bytes);
     let restore_psk = allod_crypto::SecretKey::from_bytes([3; 32]);
     let binding = RecallBinding {
         tag: [1; 32],
@@ -215,14 +215,14 @@ pub fn kept(bytes: &[u8]) {
     );
 
     let log = LogId::from_bytes([2; 16]);
-    let binding = Binding {
+    let binding = KeptBinding {
         tag: [1; 32],
         writer: allod_crypto::Role::Inviter,
         writers_log: log,
         readers_log: log,
     };
     assert!(
-        Kept::open(
+        KeptMessage::open(
             bytes,
             &allod_crypto::SecretKey::from_bytes([3; 32]),
             &binding
@@ -238,13 +238,13 @@ pub fn stored(bytes: &[u8]) {
     coded::<PeerRef>(bytes);
     coded::<Grant>(bytes);
     coded::<OwnLog>(bytes);
-    coded::<TheirLog>(bytes);
+    coded::<PeerLog>(bytes);
     coded::<Job>(bytes);
     coded::<Ask>(bytes);
     coded::<Counts>(bytes);
     coded::<Value>(bytes);
     if let Ok(locked) = Vault::read(bytes) {
-        let _ = locked.unlock_open();
+        let _ = locked.unlock_unprotected();
     }
 }
 
@@ -275,7 +275,7 @@ pub fn path(bytes: &[u8]) {
     }
 
     let _ = Purpose::parse(&text);
-    let _ = LogId::beginning(&text);
+    let _ = LogId::parse_prefix(&text);
     for expected in Type::iter() {
         if let Ok(read) = Value::parse(expected, &text) {
             assert_eq!(

@@ -5,7 +5,7 @@ use std::io;
 use allod_crypto::{SigningIdentity, sha256, xwing};
 use allod_protocol::{
     model::market::{Area, BoxAddress, BoxSecret, Category, MarketUrl},
-    wire::post::{Envelope, Inbox, Need, Post, Quote, Seller, Wish},
+    wire::post::{Envelope, Inbox, Need, Post, Quote, SellerSignature, Wish},
 };
 use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
@@ -118,11 +118,11 @@ pub fn quote(domain: &str, wish: &[u8]) -> Vec<u8> {
     let key = seller_key(domain);
     let signature = key
         .sign(
-            Quote::SIGNED_AS,
-            &Seller::statement(domain, &(&wish, &envelope)),
+            Quote::SIGNATURE_DOMAIN,
+            &SellerSignature::statement(domain, &(&wish, &envelope)),
         )
         .to_vec();
-    let seller = Seller {
+    let seller = SellerSignature {
         domain: domain.to_owned(),
         key: key.public().to_bytes(),
         signature,

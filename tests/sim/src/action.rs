@@ -20,7 +20,7 @@ mod writing;
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
-    exchanges::devices::Mark,
+    exchanges::devices::MarkDevice,
     model::{
         limits::ACCEPT_WITHIN,
         path::{FieldPath, Path, RecordPath, Selector},
@@ -33,7 +33,7 @@ use allod_protocol::{
     step::command::{
         self, AnyCommand, AnyOutput, AskDirection, AskState, Command, Consent, Direction,
         FieldView, GrantedView, ImportItem, ImportPage, Lending, Mode, NodeKind, Outcome,
-        PairingStage, PeerState, RevokedView, WordsAre,
+        PairingStage, PeerState, RevokedView, WordsComparison,
     },
 };
 
@@ -236,7 +236,7 @@ impl Actors<'_> {
     }
 
     fn command<C: Command>(&mut self, node: NodeId, command: C) -> Done<C::Output> {
-        let [done] = self.commands(node, [command.erase()]);
+        let [done] = self.commands(node, [command.into_any()]);
         done.of::<C>()
     }
 
@@ -406,7 +406,7 @@ impl Actors<'_> {
             .world
             .nodes
             .iter()
-            .filter(|node| node.engine.is_some() && node.kind == NodeKind::Vendor);
+            .filter(|node| node.engine.is_some() && node.kind == NodeKind::Company);
         let vendors: Vec<NodeId> = vendors.map(|node| node.id).collect();
         let Some(vendor) = self.rng.pick(&vendors).copied() else {
             return;
@@ -725,7 +725,7 @@ impl Actors<'_> {
     fn answer_ask(&mut self, person: NodeId) {
         let done = self.command(
             person,
-            view::Asks {
+            view::ListAsks {
                 direction: Some(AskDirection::In),
                 only_open: false,
                 page: all(),
@@ -1075,7 +1075,7 @@ impl Actors<'_> {
             let mark = self
                 .world
                 .known(node, peer)
-                .map(|known| Mark(known.petname));
+                .map(|known| MarkDevice(known.petname));
             if are_devices
                 && !mark.is_some_and(|mark| matches!(self.command(node, mark).answer, Some(Ok(_))))
             {
@@ -1086,7 +1086,7 @@ impl Actors<'_> {
                 node,
                 command::Confirm {
                     id,
-                    words: WordsAre::TheSame,
+                    words: WordsComparison::Same,
                 },
             );
         }

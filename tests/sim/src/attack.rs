@@ -15,9 +15,9 @@ pub fn opened(disk: &SimDisk, vault: &Vault) -> Vec<Vec<u8>> {
 }
 
 fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> Option<Vec<u8>> {
-    let padding = match Table::of(key)?.sealing() {
+    let padding = match Table::from_key(key)?.sealing() {
         Sealing::Padded => Padding::Padme,
-        Sealing::Tight => Padding::None,
+        Sealing::Unpadded => Padding::None,
         Sealing::Raw => return None,
     };
     let (generation, sealed) = stored.split_first_chunk::<4>()?;

@@ -29,9 +29,9 @@ use allod_protocol::{
     sharing::grant::Grant,
     step::table::{Key, Sealing, Table},
     wire::{
-        body::{CellContent, CellPlace},
+        body::{CellContent, CellContext},
         header::Hash,
-        session::Sync,
+        session::SyncMessage,
     },
 };
 pub use carving::{Carved, carve};
@@ -127,7 +127,7 @@ pub struct Spoils {
     /// Sessions whose keys could be worked out.
     pub sessions: usize,
     /// The messages that this side received in them.
-    pub syncs: Vec<Sync>,
+    pub syncs: Vec<SyncMessage>,
     /// How often a key was tried on a value.
     pub tries: u64,
 }
@@ -184,7 +184,7 @@ impl GrantPlace {
         sealed: &[u8],
     ) -> Option<SealedCell> {
         let selector = self.selectors.get(usize::from(selector))?;
-        let place = CellPlace {
+        let place = CellContext {
             relationship: &self.relationship,
             log: self.log,
             grant: self.grant,
@@ -235,7 +235,7 @@ pub fn plunder(loot: &Loot, search: Search) -> Spoils {
             .iter()
             .filter(|relationship| relationship.id == grant.relationship)
         {
-            for log in [relationship.my_log, relationship.their_log] {
+            for log in [relationship.my_first_log, relationship.their_first_log] {
                 places.insert(GrantPlace {
                     relationship: relationship.tag,
                     log,
@@ -322,13 +322,13 @@ impl OpenRow {
 fn open_rows(loot: &Loot) -> Vec<OpenRow> {
     let mut rows = Vec::new();
     for (key, stored) in &loot.rows {
-        let Some(table) = Table::of(key) else {
+        let Some(table) = Table::from_key(key) else {
             continue;
         };
 
         let padding = match table.sealing() {
             Sealing::Padded => Padding::Padme,
-            Sealing::Tight => Padding::None,
+            Sealing::Unpadded => Padding::None,
             Sealing::Raw => continue,
         };
         let Some(bucket) = Key::bucket_of(key) else {
@@ -381,7 +381,7 @@ fn held_cells(
 
     let mut found = Vec::new();
     for (key, stored) in &loot.rows {
-        if Table::of(key) != Some(Table::Cells) {
+        if Table::from_key(key) != Some(Table::Cells) {
             continue;
         }
         let Some((head, sealed)) = stored.split_at_checked(HEAD_BYTES) else {

@@ -9,9 +9,9 @@ use allod_protocol::{
     sharing::{
         feed::{Cursor, ReadFeed},
         grant::Grant,
-        systems::{AddSystem, Done},
+        systems::{AddSystem, ConfirmProgress},
     },
-    step::command::{Command, LoanView, ReadPeople, Usage},
+    step::command::{Command, HeldGrantView, ReadPeople, Usage},
 };
 
 use crate::{World, inspect::intact, network::NodeId, world::Came};
@@ -22,7 +22,7 @@ pub struct Connector {
     pub node: NodeId,
     pub name: &'static str,
     pub cursor: Option<Cursor>,
-    pub copy: BTreeMap<RelationshipId, Vec<LoanView>>,
+    pub copy: BTreeMap<RelationshipId, Vec<HeldGrantView>>,
 }
 
 /// The output of a command, unless it was refused or the node stopped.
@@ -85,10 +85,10 @@ impl Connector {
             let read = ReadPeople {
                 people: vec![*person],
                 purposes: None,
-                usage: Usage::Kept,
+                usage: Usage::Retained,
             };
             self.copy
-                .insert(*person, output(world, self.node, read)?.remove(0).loans);
+                .insert(*person, output(world, self.node, read)?.remove(0).grants);
         }
 
         self.cursor = Some(page.cursor);
@@ -100,7 +100,7 @@ impl Connector {
         output(
             world,
             self.node,
-            Done {
+            ConfirmProgress {
                 system: self.name.to_owned(),
                 cursor: self.cursor?,
                 except: Vec::new(),
@@ -124,10 +124,10 @@ impl Connector {
             let read = ReadPeople {
                 people: vec![*person],
                 purposes: None,
-                usage: Usage::Kept,
+                usage: Usage::Retained,
             };
-            let now = world.done(self.node, read).remove(0).loans;
-            let open = world.inspect(self.node, |tx| intact(Grant::open_with(tx, *person)));
+            let now = world.done(self.node, read).remove(0).grants;
+            let open = world.inspect(self.node, |tx| intact(Grant::load_open_with(tx, *person)));
             let rest = world.done(
                 self.node,
                 ReadFeed {
@@ -140,7 +140,7 @@ impl Connector {
             }
 
             for loan in loans {
-                let is_open = open.iter().any(|grant| grant.shown.long() == loan.grant);
+                let is_open = open.iter().any(|grant| grant.shown_id.long() == loan.grant);
                 assert!(is_open, "the feed did not tell that {} ended", loan.grant);
                 let differs = now
                     .iter()

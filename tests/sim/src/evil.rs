@@ -19,8 +19,10 @@ use allod_protocol::{
     wire::{
         body::Acknowledged,
         doubt::Objection,
-        header::{ENTRY_DOMAIN, Head, Header, SignedHead, WireEntry},
-        session::{Offer, PROTOCOL, Resumption, SessionAnswer, SessionId, SessionRequest, Sync},
+        header::{ENTRY_DOMAIN, Header, LogHead, SignedHead, WireEntry},
+        session::{
+            LogOffer, PROTOCOL, Resumption, SessionAnswer, SessionId, SessionRequest, SyncMessage,
+        },
     },
 };
 
@@ -51,7 +53,7 @@ pub enum Met {
     /// The session carries nothing, for this reason.
     Objection(Objection),
     /// The message was accepted, with this answer.
-    Answer(Box<Sync>),
+    Answer(Box<SyncMessage>),
     /// The victim has no such session any more.
     Unknown,
     /// No answer came.
@@ -93,9 +95,9 @@ impl Evil {
         world.restore(node, backup);
         let mut evil = Self::calls(world, node, victim, true)?;
         evil.offer = evil.read(world, |tx, relationship| {
-            let own = log::own(tx, relationship)?.log;
+            let own = log::load_own(tx, relationship)?.log;
             let offer =
-                Incarnation::of(tx, relationship)?.and_then(|incarnation| incarnation.offer(own));
+                Incarnation::load(tx, relationship)?.and_then(|incarnation| incarnation.offer(own));
             Ok(offer.map(|offer| (offer.log, offer.chain)))
         });
         Some(evil)
@@ -115,17 +117,17 @@ impl Evil {
         let petname = called(world, node, victim);
 
         let (initiator, hello) = world.inspect(node, |tx| {
-            let relationship = Relationship::named(tx, &petname).expect("they are paired");
+            let relationship = Relationship::resolve(tx, &petname).expect("they are paired");
             let keys =
-                restore::keys_to_ask(tx, &relationship, restored).expect("its own home reads");
+                restore::keys_for_hello(tx, &relationship, restored).expect("its own home reads");
             let mut prologue = PROTOCOL.to_vec();
             prologue.extend(keys.their_route.as_bytes());
             prologue.extend(keys.my_route.as_bytes());
             prologue.push(relationship.side.role().byte());
             prologue.extend(keys.generation.to_le_bytes());
             let (initiator, noise) = SessionInitiator::start(
-                &relationship.agreement(),
-                &relationship.their_static,
+                &relationship.agreement_identity(),
+                &relationship.their_static_key,
                 &keys.psk.key(),
                 &prologue,
                 &mut rng,
@@ -184,9 +186,9 @@ impl Evil {
         let now = world.nodes[self.node.0].now(world.now_us);
         let SimNode { disk, .. } = &world.nodes[self.node.0];
         let mut tx = Tx::new(disk, &vault, &mut self.rng, now);
-        let relationship = Relationship::named(&tx, &petname).expect("they are paired");
-        let chain = log::begin_own(&mut tx, &relationship);
-        let mut own = log::own(&tx, &relationship).expect("it was begun");
+        let relationship = Relationship::resolve(&tx, &petname).expect("they are paired");
+        let chain = log::begin_own_log(&mut tx, &relationship);
+        let mut own = log::load_own(&tx, &relationship).expect("it was begun");
         own.log = under.unwrap_or(own.log);
         tx.put(&Key::own_log(relationship.id), &own);
         self.offer = Some((own.log, *chain.bytes()));
@@ -203,12 +205,13 @@ impl Evil {
     /// If its own home cannot be read.
     pub fn forgets_ends(&mut self, world: &mut World) {
         self.changes(world, |tx, relationship| {
-            for mut grant in Grant::with(tx, relationship.id).expect("its own home reads") {
+            for mut grant in Grant::load_all_with(tx, relationship.id).expect("its own home reads")
+            {
                 if grant.direction == Direction::Held && grant.ended.take().is_some() {
                     grant
                         .selectors
                         .iter_mut()
-                        .for_each(|lent| lent.taken_back = None);
+                        .for_each(|lent| lent.revoked_at = None);
                     tx.delete(&Key::ended_grant(relationship.id, grant.id));
                     grant.save(tx);
                 }
@@ -243,7 +246,7 @@ impl Evil {
         let now = world.nodes[self.node.0].now(world.now_us);
         let SimNode { disk, .. } = &world.nodes[self.node.0];
         let mut tx = Tx::new(disk, &vault, &mut self.rng, now);
-        let relationship = Relationship::named(&tx, &petname).expect("they are paired");
+        let relationship = Relationship::resolve(&tx, &petname).expect("they are paired");
         let changed = change(&mut tx, &relationship);
         let (batch, _) = tx.finish();
         world.nodes[self.node.0]
@@ -261,9 +264,9 @@ impl Evil {
         sequences: std::ops::RangeInclusive<u64>,
     ) -> Vec<WireEntry> {
         self.read(world, |tx, relationship| {
-            let own = log::own(tx, relationship)?;
+            let own = log::load_own(tx, relationship)?;
             sequences
-                .map(|sequence| log::wire_entry(tx, relationship.id.scope(own.log), sequence))
+                .map(|sequence| log::load_wire_entry(tx, relationship.id.scope(own.log), sequence))
                 .collect::<Result<Option<Vec<_>>, _>>()
         })
         .unwrap_or_default()
@@ -273,9 +276,11 @@ impl Evil {
     #[must_use]
     pub fn received(&self, world: &World) -> Vec<WireEntry> {
         self.read(world, |tx, relationship| {
-            let their = log::theirs(tx, relationship)?;
-            (1..their.next)
-                .map(|sequence| log::wire_entry(tx, relationship.id.scope(their.log), sequence))
+            let their = log::load_peer(tx, relationship)?;
+            (1..their.next_sequence)
+                .map(|sequence| {
+                    log::load_wire_entry(tx, relationship.id.scope(their.log), sequence)
+                })
                 .collect::<Result<Option<Vec<_>>, _>>()
         })
         .unwrap_or_default()
@@ -285,20 +290,20 @@ impl Evil {
     #[must_use]
     pub fn written(&self, world: &World) -> u64 {
         self.read(world, |tx, relationship| {
-            Ok(log::own(tx, relationship)?.next - 1)
+            Ok(log::load_own(tx, relationship)?.next_sequence - 1)
         })
     }
 
     /// The current head of its own log, for the caller to change and sign.
     #[must_use]
-    pub fn head(&self, world: &World) -> Head {
+    pub fn head(&self, world: &World) -> LogHead {
         let at = world.nodes[self.node.0].now(world.now_us).wall;
         self.read(world, |tx, relationship| {
-            let own = log::own(tx, relationship)?;
-            Ok(Head {
+            let own = log::load_own(tx, relationship)?;
+            Ok(LogHead {
                 log: own.log,
-                sequence: own.next - 1,
-                hash: own.last,
+                sequence: own.next_sequence - 1,
+                hash: own.last_hash,
                 at,
                 until: at,
             })
@@ -312,17 +317,17 @@ impl Evil {
     #[must_use]
     pub fn hash_of(&self, world: &World, sequence: u64) -> [u8; 32] {
         let header = self.read(world, |tx, relationship| {
-            let own = log::own(tx, relationship)?;
-            log::kept_header(tx, relationship.id.scope(own.log), sequence)
+            let own = log::load_own(tx, relationship)?;
+            log::load_header(tx, relationship.id.scope(own.log), sequence)
         });
         header.expect("an entry that it wrote").hash()
     }
 
     /// Signs a head, whatever it says.
     #[must_use]
-    pub fn signs(&self, world: &World, head: Head) -> SignedHead {
+    pub fn signs(&self, world: &World, head: LogHead) -> SignedHead {
         self.read(world, |_, relationship| {
-            Ok(head.sign(&relationship.signing()))
+            Ok(head.sign(&relationship.signing_identity()))
         })
     }
 
@@ -330,25 +335,25 @@ impl Evil {
     #[must_use]
     pub fn have(&self, world: &World) -> Acknowledged {
         self.read(world, |tx, relationship| {
-            let their = log::theirs(tx, relationship)?;
+            let their = log::load_peer(tx, relationship)?;
             Ok(Acknowledged {
                 log: their.log,
-                sequence: their.next - 1,
-                hash: their.last,
+                sequence: their.next_sequence - 1,
+                hash: their.last_hash,
             })
         })
     }
 
     /// A valid message, for the caller to change.
     #[must_use]
-    pub fn message(&self, world: &World, entries: Vec<WireEntry>) -> Sync {
+    pub fn message(&self, world: &World, entries: Vec<WireEntry>) -> SyncMessage {
         let head = self.head(world);
         let until = head.at.after(allod_protocol::model::limits::LEASE_MAX);
         let proof = self.read(world, |tx, with| {
-            log::receipt::proof(tx, with, &log::theirs(tx, with)?)
+            log::acknowledgement::load_proof(tx, with, &log::load_peer(tx, with)?)
         });
-        Sync {
-            heads: vec![self.signs(world, Head { until, ..head })],
+        SyncMessage {
+            heads: vec![self.signs(world, LogHead { until, ..head })],
             have: vec![self.have(world)],
             entries,
             proof,
@@ -361,7 +366,7 @@ impl Evil {
     /// # Panics
     /// If it has no entry of the victim.
     #[must_use]
-    pub fn knows_more(&self, world: &World, sequence: u64) -> Sync {
+    pub fn knows_more(&self, world: &World, sequence: u64) -> SyncMessage {
         let message = self.message(world, Vec::new());
         let newest = message
             .proof
@@ -371,9 +376,9 @@ impl Evil {
         let header = Header { sequence, ..newest };
         let petname = called(world, self.victim, self.node);
         let key = world.inspect(self.victim, |tx| {
-            Relationship::named(tx, &petname)
+            Relationship::resolve(tx, &petname)
                 .expect("they are paired")
-                .signing()
+                .signing_identity()
         });
         let proof = [
             &header.to_bytes()[..],
@@ -381,7 +386,7 @@ impl Evil {
         ]
         .concat();
 
-        Sync {
+        SyncMessage {
             have: vec![Acknowledged {
                 log: header.log,
                 sequence,
@@ -393,10 +398,10 @@ impl Evil {
     }
 
     /// Seals a message under the next counter.
-    pub fn sealed(&mut self, sync: &Sync) -> Vec<u8> {
+    pub fn sealed(&mut self, sync: &SyncMessage) -> Vec<u8> {
         let plain = if self.restored {
-            let offer = self.offer.map(|(log, chain)| Offer { log, chain });
-            Resumption::of(offer, sync.clone()).encode()
+            let offer = self.offer.map(|(log, chain)| LogOffer { log, chain });
+            Resumption::new(offer, sync.clone()).encode()
         } else {
             sync.encode()
         };
@@ -424,7 +429,7 @@ impl Evil {
     }
 
     /// Seals and sends a message.
-    pub fn says(&mut self, world: &mut World, sync: &Sync) -> Met {
+    pub fn says(&mut self, world: &mut World, sync: &SyncMessage) -> Met {
         let counter = self.counter;
         let request = self.sealed(sync);
         let Some(bytes) = self.sends(world, request) else {
@@ -444,7 +449,7 @@ impl Evil {
                 let said = if self.restored {
                     Resumption::decode(&plain).map(|said| said.sync)
                 } else {
-                    Sync::decode(&plain)
+                    SyncMessage::decode(&plain)
                 };
                 Met::Answer(Box::new(said.expect("the victim is honest")))
             }
@@ -460,7 +465,9 @@ impl Evil {
             // The payload is dropped, because its own engine runs again later and must not send one
             // without a grant.
             self.changes(world, |tx, relationship| {
-                let own = log::own(tx, relationship).expect("its log is there").log;
+                let own = log::load_own(tx, relationship)
+                    .expect("its log is there")
+                    .log;
                 log::drop_payload(tx, relationship.id.scope(own), sequence);
             });
         }
@@ -476,7 +483,7 @@ impl Evil {
     ) -> T {
         let petname = called(world, self.node, self.victim);
         world.inspect(self.node, |tx| {
-            let relationship = Relationship::named(tx, &petname).expect("they are paired");
+            let relationship = Relationship::resolve(tx, &petname).expect("they are paired");
             look(tx, &relationship).expect("its own home reads")
         })
     }

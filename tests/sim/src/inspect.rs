@@ -9,7 +9,7 @@ use allod_protocol::{
         time::Timestamp,
     },
     operations::view,
-    peer::{about, case::Case, incarnation::Incarnation, log, relationship::Relationship},
+    peer::{case::Case, incarnation::Incarnation, log, relationship::Relationship, subject},
     record,
     sharing::{
         ask::Ask,
@@ -17,8 +17,8 @@ use allod_protocol::{
         reading::{self, ReadOutcome},
     },
     step::{
-        command::{AskDirection, AskState, Direction, PeerState, PeerView, Whose},
-        short_id::ShownRow,
+        command::{AskDirection, AskState, Direction, PeerState, PeerView, RecordSubject},
+        short_id::ShownIdRow,
         store::StoreFault,
         table::{EntryPart, Key, Table},
         tx::{StepError, Tx},
@@ -109,19 +109,19 @@ impl World {
     #[must_use]
     pub fn known_peers(&self, id: NodeId) -> Vec<Known> {
         self.inspect(id, |tx| {
-            let all = intact(Relationship::all(tx));
+            let all = intact(Relationship::load_all(tx));
             let known = all.into_iter().map(|relationship| {
-                let own = intact(log::own(tx, &relationship));
+                let own = intact(log::load_own(tx, &relationship));
                 Known {
                     tag: relationship.tag,
                     petname: relationship.petname.clone(),
                     calls_itself: relationship.their_profile.name.clone(),
                     state: relationship.state,
-                    waits: intact(Incarnation::of(tx, &relationship))
-                        .is_some_and(|row| row.waits()),
+                    waits: intact(Incarnation::load(tx, &relationship))
+                        .is_some_and(|row| row.awaits_peer()),
                     paused: relationship.doubts.paused_until.is_some(),
                     addresses: relationship.addresses(),
-                    queued: own.next - 1 - own.acknowledged,
+                    queued: own.next_sequence - 1 - own.acknowledged,
                 }
             });
             known.collect()
@@ -164,7 +164,7 @@ impl World {
     #[must_use]
     pub fn stored_grants(&self, id: NodeId, direction: Direction) -> Vec<Grant> {
         self.inspect(id, |tx| {
-            let grants = intact(Grant::all(tx));
+            let grants = intact(Grant::load_all(tx));
             grants
                 .into_iter()
                 .filter(|grant| grant.direction == direction)
@@ -176,7 +176,7 @@ impl World {
     #[must_use]
     pub fn scoped(&self, id: NodeId, grant: GrantId) -> Option<Scoped<GrantId>> {
         self.inspect(id, |tx| {
-            intact(tx.get::<ShownRow>(&Key::grant_id(grant)))
+            intact(tx.get::<ShownIdRow>(&Key::shown_grant_id(grant)))
                 .map(|row| row.relationship.scope(grant))
         })
     }
@@ -205,7 +205,7 @@ impl World {
     #[must_use]
     pub fn stored_value(&self, id: NodeId, path: &FieldPath) -> Option<(String, u64)> {
         self.inspect(id, |tx| {
-            intact(record::present(tx, path)).map(|now| (text_of(&now.value), now.version))
+            intact(record::current_value(tx, path)).map(|now| (text_of(&now.value), now.version))
         })
     }
 
@@ -219,7 +219,7 @@ impl World {
         record: Option<Pseudonym>,
     ) -> Option<String> {
         self.inspect(id, |tx| {
-            let grant = Grant::named(tx, &grant.long()).ok()?;
+            let grant = Grant::find_by_prefix(tx, &grant.long()).ok()?;
             intact(reading::stored_value(tx, &grant, place, record))
                 .as_ref()
                 .map(text_of)
@@ -234,7 +234,7 @@ impl World {
 
     pub(crate) fn peek_named(&self, reader: NodeId, peer: &str, path: &str) -> Option<String> {
         self.inspect(reader, |tx| {
-            let relationship = Relationship::named(tx, peer).ok()?;
+            let relationship = Relationship::resolve(tx, peer).ok()?;
             match reading::read(tx, &relationship, &path.parse().ok()?, None, None) {
                 Ok(ReadOutcome::Value { view, .. }) => Some(text_of(&view.value)),
                 Ok(ReadOutcome::Live { .. }) | Err(StepError::Refused(_)) => None,
@@ -248,7 +248,7 @@ impl World {
     #[must_use]
     pub fn id_of(&self, id: NodeId, petname: &str) -> String {
         self.inspect(id, |tx| {
-            Relationship::named(tx, petname)
+            Relationship::resolve(tx, petname)
                 .map_or_else(|_| petname.to_owned(), |peer| peer.id.long())
         })
     }
@@ -256,16 +256,16 @@ impl World {
     /// The `about` that an imported row needs in order to write to this record.
     #[must_use]
     pub fn about(&self, id: NodeId, record: &RecordPath) -> Option<String> {
-        self.inspect(id, |tx| intact(about::named(tx, record)))
+        self.inspect(id, |tx| intact(subject::subject_name(tx, record)))
     }
 
     /// Whom a record of a company is about.
     #[must_use]
     pub fn whom(&self, id: NodeId, record: &RecordPath) -> Whom {
-        self.inspect(id, |tx| match intact(about::whose(tx, record)) {
-            Whose::Nobody => Whom::Nobody,
-            Whose::Ours | Whose::Everybody => Whom::Everybody,
-            Whose::Peer(peer) => Whom::Peer(intact(Relationship::load(tx, peer)).tag),
+        self.inspect(id, |tx| match intact(subject::load_subject(tx, record)) {
+            RecordSubject::Nobody => Whom::Nobody,
+            RecordSubject::Ours | RecordSubject::Everybody => Whom::Everybody,
+            RecordSubject::Peer(peer) => Whom::Peer(intact(Relationship::load(tx, peer)).tag),
         })
     }
 
@@ -281,7 +281,7 @@ impl World {
     #[must_use]
     pub fn pseudonyms(&self, owner: NodeId, peer: &str, records: &[RecordPath]) -> Vec<String> {
         self.inspect(owner, |tx| {
-            let Ok(relationship) = Relationship::named(tx, peer) else {
+            let Ok(relationship) = Relationship::resolve(tx, peer) else {
                 return Vec::new();
             };
             records
@@ -296,9 +296,9 @@ impl World {
     pub fn payloads_without_grant(&self, id: NodeId) -> Vec<String> {
         self.inspect(id, |tx| {
             let mut found = Vec::new();
-            for relationship in intact(Relationship::all(tx)) {
-                let own = intact(log::own(tx, &relationship));
-                for sequence in own.acknowledged + 1..own.next {
+            for relationship in intact(Relationship::load_all(tx)) {
+                let own = intact(log::load_own(tx, &relationship));
+                for sequence in own.acknowledged + 1..own.next_sequence {
                     let key =
                         Key::entry(relationship.id.scope(own.log), sequence, EntryPart::Payload);
                     if intact(tx.get_raw(&key)).is_none() {
@@ -306,7 +306,7 @@ impl World {
                     }
 
                     let Some((_, body)) =
-                        intact(kinds::kept_body(tx, &relationship, own.log, sequence))
+                        intact(kinds::load_body(tx, &relationship, own.log, sequence))
                     else {
                         continue;
                     };
@@ -318,8 +318,8 @@ impl World {
                     let lends = row.is_some_and(|row| {
                         row.ended.is_none()
                             && places.iter().all(|place| {
-                                row.lent(*place)
-                                    .is_some_and(|lent| lent.taken_back.is_none())
+                                row.lent_at(*place)
+                                    .is_some_and(|lent| lent.revoked_at.is_none())
                             })
                     });
                     if !lends {
@@ -346,8 +346,8 @@ impl World {
         let relationship = self.relationship_with(id, to)?;
         self.inspect(id, |tx| {
             let relationship = intact(Relationship::load(tx, relationship));
-            let own = intact(log::own(tx, &relationship)).log;
-            let (_, body) = intact(kinds::kept_body(tx, &relationship, own, sequence))?;
+            let own = intact(log::load_own(tx, &relationship)).log;
+            let (_, body) = intact(kinds::load_body(tx, &relationship, own, sequence))?;
             carried(body).map(|(grant, _)| grant)
         })
     }
@@ -357,7 +357,7 @@ impl World {
     pub fn relationship_with(&self, id: NodeId, other: NodeId) -> Option<RelationshipId> {
         let known = self.known(id, other)?;
         self.inspect(id, |tx| {
-            let all = intact(Relationship::all(tx));
+            let all = intact(Relationship::load_all(tx));
             all.into_iter()
                 .find(|relationship| relationship.tag == known.tag)
                 .map(|found| found.id)
@@ -375,19 +375,21 @@ impl World {
     pub fn side_of(&self, id: NodeId, tag: &Hash) -> Option<Side> {
         self.inspect(id, |tx| {
             let confirmed = |one: &Relationship| one.tag == *tag && one.state != PeerState::Pending;
-            let relationship = intact(Relationship::all(tx)).into_iter().find(confirmed)?;
-            let own = intact(log::own(tx, &relationship));
-            let their = intact(log::theirs(tx, &relationship));
-            let asks = intact(Ask::all(tx)).into_iter();
+            let relationship = intact(Relationship::load_all(tx))
+                .into_iter()
+                .find(confirmed)?;
+            let own = intact(log::load_own(tx, &relationship));
+            let their = intact(log::load_peer(tx, &relationship));
+            let asks = intact(Ask::load_all(tx)).into_iter();
             Some(Side {
                 state: relationship.state,
-                own: (own.log, own.next, own.last),
-                theirs: (their.log, their.next, their.last),
-                grants: intact(Grant::with(tx, relationship.id)),
+                own: (own.log, own.next_sequence, own.last_hash),
+                theirs: (their.log, their.next_sequence, their.last_hash),
+                grants: intact(Grant::load_all_with(tx, relationship.id)),
                 asks: asks
                     .filter(|ask| ask.relationship == relationship.id)
                     .collect(),
-                shown: intact(view::peer(
+                shown: intact(view::peer_view(
                     tx,
                     &relationship,
                     &Sessions::default(),
@@ -405,12 +407,12 @@ impl World {
         };
         self.inspect(id, |tx| {
             let relationship = intact(Relationship::load(tx, relationship));
-            let their = intact(log::theirs(tx, &relationship));
+            let their = intact(log::load_peer(tx, &relationship));
             let (sequence, at) = their
                 .head
                 .map(|head| (head.sequence, head.at))
                 .unwrap_or_default();
-            (their.next, sequence, at)
+            (their.next_sequence, sequence, at)
         })
     }
 
@@ -418,8 +420,8 @@ impl World {
     #[must_use]
     pub fn heard_at(&self, id: NodeId, petname: &str) -> Option<Timestamp> {
         self.inspect(id, |tx| {
-            let relationship = Relationship::named(tx, petname).ok()?;
-            intact(log::theirs(tx, &relationship))
+            let relationship = Relationship::resolve(tx, petname).ok()?;
+            intact(log::load_peer(tx, &relationship))
                 .head
                 .map(|head| head.at)
         })
@@ -434,14 +436,14 @@ impl World {
         selector: &Selector,
     ) -> Option<Timestamp> {
         self.inspect(id, |tx| {
-            let held = intact(Grant::all(tx))
+            let held = intact(Grant::load_all(tx))
                 .into_iter()
                 .find(|held| held.id == grant && held.ended.is_none())?;
             held.selectors
                 .iter()
-                .find(|lent| lent.selector == *selector && lent.taken_back.is_none())?;
+                .find(|lent| lent.selector == *selector && lent.revoked_at.is_none())?;
             let relationship = intact(Relationship::load(tx, held.relationship));
-            let head = intact(log::theirs(tx, &relationship)).head;
+            let head = intact(log::load_peer(tx, &relationship)).head;
             held.readable_until(head.map(|head| (head.at, head.until)))
         })
     }
@@ -450,7 +452,7 @@ impl World {
     #[must_use]
     pub fn open_asks(&self, id: NodeId, other: NodeId) -> usize {
         let with = self.relationship_with(id, other);
-        let all = self.inspect(id, |tx| intact(Ask::all(tx)));
+        let all = self.inspect(id, |tx| intact(Ask::load_all(tx)));
         let open = |ask: &&Ask| Some(ask.relationship) == with && ask.state == AskState::Open;
         all.iter()
             .filter(|ask| ask.direction == AskDirection::In)
@@ -461,9 +463,9 @@ impl World {
     /// How often the keys of a node's relationships were changed.
     #[must_use]
     pub fn key_changes(&self, id: NodeId) -> u64 {
-        let all = self.inspect(id, |tx| intact(Relationship::all(tx)));
+        let all = self.inspect(id, |tx| intact(Relationship::load_all(tx)));
         all.iter()
-            .map(|relationship| u64::from(relationship.speaks))
+            .map(|relationship| u64::from(relationship.hello_generation))
             .sum()
     }
 
@@ -474,7 +476,7 @@ impl World {
             .disk
             .rows()
             .keys()
-            .filter(|key| Table::of(key) == Some(table))
+            .filter(|key| Table::from_key(key) == Some(table))
             .count()
     }
 }

@@ -18,7 +18,7 @@ use allod_protocol::{
         path::{FieldPath, RecordPath, Selector},
         time::Timestamp,
     },
-    peer::log::{OwnLog, TheirLog},
+    peer::log::{OwnLog, PeerLog},
     step::{
         command::{Direction, Mode},
         store::Batch,
@@ -67,20 +67,20 @@ impl Seen {
             key.get(from..from + 16)
                 .and_then(|bytes| <[u8; 16]>::try_from(bytes).ok())
         };
-        match Table::of(key)? {
+        match Table::from_key(key)? {
             Table::OwnLogs => {
                 let own: OwnLog = unseal(vault, key, stored).ok()?;
                 Some(Self::Own {
                     log: own.log,
-                    next: own.next,
+                    next: own.next_sequence,
                 })
             }
             Table::TheirLogs => {
-                let their: TheirLog = unseal(vault, key, stored).ok()?;
+                let their: PeerLog = unseal(vault, key, stored).ok()?;
                 let head = their.head.map(|head| (head.sequence, head.at));
                 Some(Self::Their {
                     log: their.log,
-                    next: their.next,
+                    next: their.next_sequence,
                     head,
                 })
             }
@@ -103,7 +103,7 @@ impl Seen {
 fn grant_of(writes: &Batch, scoped: [u8; 16]) -> GrantId {
     let keys = writes
         .writes()
-        .filter(|(key, _)| Table::of(key) == Some(Table::Grants));
+        .filter(|(key, _)| Table::from_key(key) == Some(Table::Grants));
     let found = keys
         .map(|(key, _)| Key::from_stored(key.to_vec()))
         .find_map(|key| {
@@ -388,8 +388,8 @@ pub fn check_home(world: &World, model: &Model, node: NodeId) {
             }
 
             let gone = row
-                .lent(place)
-                .is_some_and(|lent| lent.taken_back.is_some());
+                .lent_at(place)
+                .is_some_and(|lent| lent.revoked_at.is_some());
             assert!(
                 gone,
                 "I2: {name} forgot that it took back selector {place} of {}",

@@ -19,7 +19,7 @@ use allod_protocol::{
     operations::view,
     sharing::grant::Ended,
     step::{
-        command::{self, Direction, Mode, NodeKind, PeerState, Purge},
+        command::{self, Direction, Mode, NodeKind, PeerState, PurgeState},
         table::{Key, Table},
     },
     wire::header::Hash,
@@ -114,7 +114,7 @@ impl Life {
         for number in 0..vendors {
             world.node(
                 &format!("vendor {number}"),
-                NodeKind::Vendor,
+                NodeKind::Company,
                 reach(Reach::Anyone, number),
             );
         }
@@ -231,7 +231,7 @@ impl Life {
         };
 
         for person in of_kind(&self.world, NodeKind::Person) {
-            for vendor in of_kind(&self.world, NodeKind::Vendor) {
+            for vendor in of_kind(&self.world, NodeKind::Company) {
                 if self.rng.below(3) > 0 {
                     self.actors().pair(person, vendor);
                 }
@@ -607,7 +607,7 @@ impl Life {
     /// Makes vendors sync with each other, since neither dials without a reason. They stay
     /// connected afterwards.
     fn have_vendors_meet(&mut self) {
-        let is_vendor = |world: &World, id: NodeId| world.nodes[id.0].kind == NodeKind::Vendor;
+        let is_vendor = |world: &World, id: NodeId| world.nodes[id.0].kind == NodeKind::Company;
         for id in self.ids() {
             for known in self.world.known_peers(id) {
                 let other = self.world.named(&known.calls_itself);
@@ -793,7 +793,7 @@ impl Life {
             };
 
             if self.model.gone_for_good.contains(&(facts.id, place)) {
-                let gone = given.selectors[usize::from(place)].taken_back.is_some()
+                let gone = given.selectors[usize::from(place)].revoked_at.is_some()
                     || given.ended.is_some();
                 assert!(
                     gone,
@@ -802,7 +802,7 @@ impl Life {
             }
 
             let over =
-                given.ended.is_some() || given.selectors[usize::from(place)].taken_back.is_some();
+                given.ended.is_some() || given.selectors[usize::from(place)].revoked_at.is_some();
             if over {
                 assert_eq!(
                     cells, 0,
@@ -825,7 +825,7 @@ impl Life {
             given.filter(|given| matches!(given.ended, Some(Ended::Revoked { .. })))
         {
             assert!(
-                given.purge == Purge::Confirmed || given.is_lost(),
+                given.purge == PurgeState::Confirmed || given.is_purge_lost(),
                 "{owner} never heard that {peer} purged {}",
                 facts.id
             );

@@ -11,7 +11,7 @@ use allod_protocol::{
     record,
     sharing::gift,
     step::{
-        command::{Direction, ExportedRecord, GrantView, Mode, Page, Purge},
+        command::{Direction, ExportedRecord, GrantView, Mode, Page, PurgeState},
         tx::Tx,
     },
 };
@@ -121,8 +121,9 @@ fn check_access(world: &World, node: NodeId, present: &Values) {
     let name = world.name(node);
     let now = world.wall(node);
     for grant in world.stored_grants(node, Direction::Given) {
-        let dropped =
-            grant.mode != Mode::Give && grant.ended.is_some() && grant.purge == Purge::Confirmed;
+        let dropped = grant.mode != Mode::Give
+            && grant.ended.is_some()
+            && grant.purge == PurgeState::Confirmed;
         let Some(tag) = world.inspect(node, |tx| {
             Some(Relationship::find(tx, grant.relationship).ok()??.tag)
         }) else {
@@ -141,10 +142,10 @@ fn check_access(world: &World, node: NodeId, present: &Values) {
             let Some(path) = path else { continue };
 
             let told = world.inspect(node, |tx| {
-                view::access(tx, path).expect("a home that nobody touched reads")
+                view::field_access(tx, path).expect("a home that nobody touched reads")
             });
             let named = told.iter().find(|view| view.grant == grant.id.to_string());
-            let has = grant.is_active(now) && lent.taken_back.is_none();
+            let has = grant.is_active(now) && lent.revoked_at.is_none();
             assert!(
                 named.is_some() || !has,
                 "{name} is not told that {path} is lent under {}",
@@ -166,14 +167,14 @@ fn check_access(world: &World, node: NodeId, present: &Values) {
 fn check_in_common(tx: &Tx<'_>, name: &str) {
     let record: RecordPath = "contact/me".parse().expect("a record");
     let mut seen = BTreeSet::new();
-    for peer in Relationship::all(tx).expect("a home that nobody touched reads") {
+    for peer in Relationship::load_all(tx).expect("a home that nobody touched reads") {
         let keys = [
             peer.my_key().to_bytes().to_vec(),
-            peer.agreement().public().to_vec(),
+            peer.agreement_identity().public().to_vec(),
             peer.tag.to_vec(),
         ];
         let ids = [
-            peer.my_log.as_bytes().to_vec(),
+            peer.my_first_log.as_bytes().to_vec(),
             peer.pseudonym(&record).as_bytes().to_vec(),
         ];
         let routes = peer

@@ -11,7 +11,7 @@ use allod_protocol::{
         id::Link,
         market::{BoxName, MarketUrl},
     },
-    step::effect::Serves,
+    step::effect::BoxAudience,
 };
 
 use crate::network::{NodeId, Process};
@@ -77,7 +77,7 @@ pub struct SimMarkets {
     /// The open boxes. Each holds the newest post of each slot, as an index into `posted`.
     pub boxes: BTreeMap<Place, BTreeMap<[u8; 16], usize>>,
     /// Who reads each box, or did so last.
-    pub readers: BTreeMap<Place, (Process, Serves)>,
+    pub readers: BTreeMap<Place, (Process, BoxAudience)>,
     /// The box that each link came through.
     pub links: BTreeMap<Link, Place>,
     /// Every post ever, stored or not.
@@ -89,7 +89,7 @@ pub struct SimMarkets {
 impl SimMarkets {
     /// The open boxes of a node, and whom each serves.
     #[must_use]
-    pub fn boxes_of(&self, node: NodeId) -> Vec<(Place, Serves)> {
+    pub fn boxes_of(&self, node: NodeId) -> Vec<(Place, BoxAudience)> {
         let own = self
             .readers
             .iter()

@@ -24,16 +24,16 @@ impl World {
     /// Describes each missing or stray index row in a node's home.
     #[must_use]
     pub fn stray_marks(&self, id: NodeId) -> Vec<String> {
-        let is_vendor = self.nodes[id.0].kind == NodeKind::Vendor;
+        let is_vendor = self.nodes[id.0].kind == NodeKind::Company;
         self.inspect(id, |tx| {
-            let grants = intact(Grant::all(tx));
+            let grants = intact(Grant::load_all(tx));
             let mut stray = keys_of_what_is_over(tx, &grants);
             stray.extend(followers(tx, &grants));
             stray.extend(ends(tx, &grants));
             stray.extend(due(tx, &grants));
             stray.extend(lent_once(tx, &grants));
             stray.extend(among(tx));
-            for relationship in intact(Relationship::all(tx)) {
+            for relationship in intact(Relationship::load_all(tx)) {
                 stray.extend(on_their_way(tx, &relationship, &grants));
                 if is_vendor {
                     stray.extend(untold(tx, &relationship));
@@ -56,7 +56,7 @@ fn keys_of_what_is_over(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     let mut found = Vec::new();
     for grant in grants {
         for (place, lent) in (0..).zip(&grant.selectors) {
-            let over = grant.ended.is_some() || lent.taken_back.is_some();
+            let over = grant.ended.is_some() || lent.revoked_at.is_some();
             if over
                 && !intact(tx.scan_raw(&Key::field_keys_of(grant.scoped(), place), None, 1))
                     .is_empty()
@@ -73,14 +73,15 @@ fn keys_of_what_is_over(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
 
 /// Checks that each followed selector has its follower row, and nothing else has one.
 fn followers(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
-    let follows = |grant: &&Grant| grant.direction == Direction::Given && grant.mode.follows();
+    let follows =
+        |grant: &&Grant| grant.direction == Direction::Given && grant.mode.delivers_updates();
     let mut wanted = BTreeSet::new();
     for grant in grants
         .iter()
         .filter(follows)
         .filter(|grant| grant.ended.is_none())
     {
-        for place in grant.live_selectors() {
+        for place in grant.live_indexes() {
             let tag = tx.selector_tag(&grant.selectors[usize::from(place)].selector);
             wanted.insert(Key::follower(tag, grant.id));
         }
@@ -101,7 +102,7 @@ fn followers(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
 /// Checks that an open grant with an end time is among the deadlines or the overdue grants, and an
 /// ended one is in neither.
 fn ends(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
-    let noted: BTreeSet<Key> = keys(tx, Table::Ends)
+    let noted: BTreeSet<Key> = keys(tx, Table::Deadlines)
         .into_iter()
         .chain(keys(tx, Table::Overdue))
         .collect();
@@ -109,7 +110,7 @@ fn ends(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
     for grant in grants {
         let Some(end) = grant.not_after else { continue };
         let places = [
-            Key::end(end, grant.relationship, grant.id),
+            Key::deadline(end, grant.relationship, grant.id),
             Key::overdue(grant.relationship, end, grant.id),
         ];
         let count = places.iter().filter(|place| noted.contains(*place)).count();
@@ -165,11 +166,11 @@ fn lent_once(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
 
 /// Checks that the table `About` and its reverse index agree.
 fn among(tx: &Tx<'_>) -> Option<String> {
-    let about: BTreeSet<[u8; 16]> = keys(tx, Table::About)
+    let about: BTreeSet<[u8; 16]> = keys(tx, Table::RecordSubjects)
         .iter()
         .map(|key| key.first_id())
         .collect();
-    let among = keys(tx, Table::Among);
+    let among = keys(tx, Table::RecordsBySubject);
     let found: BTreeSet<[u8; 16]> = among.iter().map(|key| key.indexed_record_tag()).collect();
     let is_level = about == found && among.len() == found.len();
     (!is_level).then(|| {
@@ -183,7 +184,7 @@ fn among(tx: &Tx<'_>) -> Option<String> {
 
 /// Checks that each entry with lent data is indexed by log and by grant until the peer has it.
 fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> Option<String> {
-    let own = intact(log::own(tx, relationship));
+    let own = intact(log::load_own(tx, relationship));
     let flights = intact(tx.scan_raw(&Key::flights_of(own.log), None, usize::MAX));
     let noted: BTreeSet<u64> = flights.iter().map(|(key, _)| key.sequence()).collect();
     let theirs = grants
@@ -208,20 +209,20 @@ fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> O
 fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Option<String> {
     // After a restore, the two statements decide which grants continue, and no entry revokes by
     // itself.
-    let began_anew = intact(incarnation::logs(tx, relationship)).len() > 2;
+    let began_anew = intact(incarnation::all_logs(tx, relationship)).len() > 2;
     let can_be_called = relationship.can_be_dialled();
-    if began_anew || !can_be_called || intact(tx.has(&Key::waiting(relationship.id))) {
+    if began_anew || !can_be_called || intact(tx.has(&Key::peer_to_dial(relationship.id))) {
         return None;
     }
 
-    let own = intact(log::own(tx, relationship));
+    let own = intact(log::load_own(tx, relationship));
     let takes_back =
-        |sequence: &u64| match intact(kinds::kept_body(tx, relationship, own.log, *sequence)) {
+        |sequence: &u64| match intact(kinds::load_body(tx, relationship, own.log, *sequence)) {
             Some((_, Body::Revoked(_) | Body::Expired(_) | Body::Closed(_))) => true,
             Some((_, Body::Cells(cells))) => cells.cells.iter().any(|cell| cell.gone),
             _ => false,
         };
-    let sequence = (own.acknowledged + 1..own.next).find(takes_back)?;
+    let sequence = (own.acknowledged + 1..own.next_sequence).find(takes_back)?;
     Some(format!(
         "entry {sequence} for {}, and does not mean to call",
         relationship.petname

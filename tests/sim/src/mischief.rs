@@ -22,7 +22,7 @@ use allod_protocol::{
     },
     wire::{
         body::{Asked, Purged, Read, Revoked, UseLine, Used},
-        header::{Head, Header},
+        header::{Header, LogHead},
     },
 };
 
@@ -347,7 +347,7 @@ fn expired_lease(world: &mut World, peer: &mut Evil) {
         let mut message = peer.message(world, Vec::new());
         message.heads = vec![peer.signs(
             world,
-            Head {
+            LogHead {
                 at: old,
                 until,
                 ..head
@@ -365,21 +365,21 @@ fn false_heads(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
     let head = peer.head(world);
     let told = world.height_of(peer.victim, peer.node);
     let lie = match rng.below(4) {
-        0 => Head {
+        0 => LogHead {
             sequence: head.sequence + rng.between(1, 1_000_000),
             hash: [9; 32],
             ..head
         },
-        1 => Head {
+        1 => LogHead {
             at: head.at.after(Duration::from_secs(30 * 86_400)),
             until: Timestamp::NEVER,
             ..head
         },
-        2 => Head {
+        2 => LogHead {
             hash: [9; 32],
             ..head
         },
-        _ => Head {
+        _ => LogHead {
             sequence: head.sequence.saturating_sub(1),
             hash: [9; 32],
             ..head
@@ -389,7 +389,7 @@ fn false_heads(world: &mut World, peer: &mut Evil, rng: &mut TestRng) {
 
     message.heads = vec![peer.signs(
         world,
-        Head {
+        LogHead {
             until: Timestamp::NEVER,
             ..lie
         },

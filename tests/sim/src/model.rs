@@ -17,7 +17,7 @@ use allod_protocol::{
     },
     peer::relationship::Relationship,
     sharing::reading::parse_pseudonym,
-    step::command::{Direction, FieldView, LoanView, Mode, PeerState},
+    step::command::{Direction, FieldView, HeldGrantView, Mode, PeerState},
     wire::header::Hash,
 };
 
@@ -164,7 +164,7 @@ impl Model {
     }
 
     /// Counts each selector of which a download holds a value as one use.
-    pub fn downloaded(&mut self, node: NodeId, loan: &LoanView) {
+    pub fn downloaded(&mut self, node: NodeId, loan: &HeldGrantView) {
         let has_value = |selector: &&Selector| {
             loan.records.iter().any(|(record, fields)| {
                 let is_covered = match selector {
@@ -269,7 +269,7 @@ impl Model {
                         || row
                             .selectors
                             .get(place)
-                            .is_some_and(|lent| lent.taken_back.is_some())
+                            .is_some_and(|lent| lent.revoked_at.is_some())
                 });
                 if old.is_some()
                     && taken.is_some()
@@ -484,7 +484,7 @@ impl Model {
                         .taken
                         .iter()
                         .zip(&row.selectors)
-                        .any(|(known, lent)| known.is_none() && lent.taken_back.is_some())
+                        .any(|(known, lent)| known.is_none() && lent.revoked_at.is_some())
                 })
             };
 
@@ -509,7 +509,7 @@ impl Model {
     /// Updates the model with the grants and revocations in a node's home.
     pub fn look_at_grants(&mut self, world: &World, owner: NodeId, span: Span) {
         let peers: BTreeMap<_, _> = world.inspect(owner, |tx| {
-            let all = Relationship::all(tx).unwrap_or_default();
+            let all = Relationship::load_all(tx).unwrap_or_default();
             let named = |one: Relationship| (one.id, (one.their_profile.name.clone(), one.tag));
             all.into_iter().map(named).collect()
         });
@@ -538,7 +538,7 @@ impl Model {
             });
 
             for (taken, lent) in facts.taken.iter_mut().zip(&row.selectors) {
-                if taken.is_none() && lent.taken_back.is_some() {
+                if taken.is_none() && lent.revoked_at.is_some() {
                     *taken = Some(span);
                 }
             }

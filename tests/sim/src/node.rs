@@ -85,7 +85,8 @@ impl SimNode {
         let mut rng = TestRng::stream(self.disk.rows().len() as u64, "backup");
         let mut changes = Batch::new();
         for (key, stored) in self.disk.rows() {
-            match backup::export(&vault, key, stored, &mut rng).expect("a home holds together") {
+            match backup::export_row(&vault, key, stored, &mut rng).expect("a home holds together")
+            {
                 Some(Cow::Borrowed(_)) => {}
                 Some(Cow::Owned(changed)) => changes.put(key.clone(), changed),
                 None => changes.delete(key.clone()),
@@ -215,7 +216,7 @@ impl SimNode {
     #[must_use]
     pub fn vault(&self) -> Vault {
         let locked = Vault::read(self.disk.vault()).expect("nobody but this node writes the file");
-        locked.unlock_open().expect("it has no passphrase")
+        locked.unlock_unprotected().expect("it has no passphrase")
     }
 
     /// Looks at something with its vault as the disk has it.

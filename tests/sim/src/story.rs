@@ -15,12 +15,12 @@ use allod_protocol::{
         value::{Scalar, Value},
     },
     operations::view,
-    peer::markets::{Market, Markets},
+    peer::markets::{ManageMarkets, Market},
     sharing::grant::hex,
     step::command::{
         self, AskView, Command, Direction, FieldView, GrantView, GrantedView, Input, Lending, Mode,
         NodeKind, Outcome, Page, PairingStage, PairingView, PeerView, RevokedView, SetItem,
-        UsedView, WordsAre,
+        UsedView, WordsComparison,
     },
 };
 
@@ -74,7 +74,7 @@ impl World {
     pub fn add_market(&mut self, node: NodeId, name: &str) {
         self.done(
             node,
-            Markets::Add(Market {
+            ManageMarkets::Add(Market {
                 url: url(name),
                 proxy: None,
                 sells: Vec::new(),
@@ -85,7 +85,7 @@ impl World {
 
     /// A vendor.
     pub fn vendor(&mut self, name: &str) -> NodeId {
-        self.node(name, NodeKind::Vendor, Reach::Anyone)
+        self.node(name, NodeKind::Company, Reach::Anyone)
     }
 
     /// A person and a vendor who are paired and call each other by their names.
@@ -152,7 +152,7 @@ impl World {
                 node,
                 command::Confirm {
                     id,
-                    words: WordsAre::TheSame,
+                    words: WordsComparison::Same,
                 },
             );
         }
@@ -366,7 +366,7 @@ impl World {
             .engine
             .as_ref()
             .expect("it runs")
-            .cached_keys()
+            .cached_key_count()
     }
 
     /// Takes back a whole grant.
@@ -419,7 +419,7 @@ impl World {
     pub fn grants(&mut self, node: NodeId, direction: Direction) -> Vec<GrantView> {
         self.done(
             node,
-            view::Grants {
+            view::ListGrants {
                 direction: Some(direction),
                 peer: None,
                 page: all(),
@@ -524,7 +524,7 @@ impl World {
         let peer = Some(self.name(other).to_owned());
         self.done(
             node,
-            view::Used {
+            view::ListUses {
                 peer,
                 since: None,
                 page: all(),
@@ -578,7 +578,7 @@ impl World {
     pub fn asks(&mut self, node: NodeId) -> Vec<AskView> {
         self.done(
             node,
-            view::Asks {
+            view::ListAsks {
                 direction: None,
                 only_open: false,
                 page: all(),
@@ -602,8 +602,8 @@ impl World {
 pub fn set(path: &str, text: &str) -> command::Set {
     let item = SetItem {
         path: path.parse().expect("a field path"),
-        explicit: None,
-        schema: None,
+        explicit_type: None,
+        schema_type: None,
         input: Input::Typed(Value::text(text)),
     };
     command::Set {

@@ -15,13 +15,13 @@ use allod_protocol::{
     model::id::{GrantId, LogId},
     operations::view,
     peer::{
-        domain::{self, Checked, Found, Listed, Ours},
+        domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
         log,
-        markets::Markets,
-        pairing::entrances::ListCounter,
+        markets::ManageMarkets,
+        pairing::invitation_boxes::ListCounterBoxes,
         platform::Platform,
-        reach::FollowMarkets,
         relationship::Relationship,
+        routes::FollowMarkets,
     },
     step::{
         command::{self, Delivery, Direction, Lending, Mode, NodeKind, PeerState},
@@ -84,7 +84,7 @@ impl Theft {
         } else {
             Reach::Public
         };
-        let shop = world.node("shop", NodeKind::Vendor, shop_reach);
+        let shop = world.node("shop", NodeKind::Company, shop_reach);
         let ana = world.node("ana", NodeKind::Person, Reach::Private);
         if rng.below(2) == 0 {
             world.stop(ana);
@@ -154,7 +154,7 @@ impl Theft {
         let ana = self.devices[0];
         self.world.add_market(self.shop, MARKETS[0]);
         self.world
-            .done(self.shop, Ours::Prove("shop.example".to_owned()));
+            .done(self.shop, ManageDomain::Prove("shop.example".to_owned()));
         self.world.pair(self.shop, ana);
         for field in FIELDS {
             self.world.set(ana, field, "first");
@@ -312,7 +312,7 @@ impl Theft {
 
     fn back_up(&mut self) {
         self.shops_logs
-            .insert(self.inspect_peer(self.shop, |tx, peer| intact(log::own(tx, peer)).log));
+            .insert(self.inspect_peer(self.shop, |tx, peer| intact(log::load_own(tx, peer)).log));
         self.her_backups
             .push(self.world.nodes[self.devices[0].0].backup());
         self.shop_backups
@@ -325,11 +325,11 @@ impl Theft {
             let kind = if self.rng.below(3) == 0 {
                 NodeKind::Person
             } else {
-                NodeKind::Vendor
+                NodeKind::Company
             };
             self.world.node("thief", kind, Reach::Public)
         });
-        let is_shop = self.world.nodes[thief.0].kind == NodeKind::Vendor;
+        let is_shop = self.world.nodes[thief.0].kind == NodeKind::Company;
         let backups = if is_shop {
             &self.shop_backups
         } else {
@@ -423,7 +423,7 @@ impl Theft {
         self.world.add_market(self.shop, MARKETS[1]);
         if self.rng.below(2) == 0 {
             self.world
-                .command(self.shop, Markets::Remove(url(MARKETS[0])));
+                .command(self.shop, ManageMarkets::Remove(url(MARKETS[0])));
         }
     }
 
@@ -446,20 +446,20 @@ impl Theft {
     fn read_domain(&mut self, device: NodeId) {
         let counter = self
             .world
-            .would_answer(self.shop, ListCounter)
+            .would_answer(self.shop, ListCounterBoxes)
             .expect("a shop has a counter");
         if let Ok(Some(check)) = self
             .world
-            .would_answer(device, domain::Due(Some("shop".to_owned())))
+            .would_answer(device, domain::NextCheck(Some("shop".to_owned())))
         {
             self.world.done(
                 device,
-                Checked(
+                RecordCheck(
                     check,
-                    Found::Named,
-                    Listed {
+                    CheckResult::Named,
+                    ListedAddresses {
                         counter,
-                        ..Listed::default()
+                        ..ListedAddresses::default()
                     },
                 ),
             );
@@ -499,7 +499,7 @@ impl Theft {
             self.deceived.insert(device);
         }
 
-        let listing = view::Grants {
+        let listing = view::ListGrants {
             direction: Some(Direction::Given),
             peer: None,
             page: all(),
@@ -510,7 +510,7 @@ impl Theft {
             .expect("loans can be listed")
             .items;
         for grant in self.world.stored_grants(device, Direction::Given) {
-            let shown = grant.shown.to_string();
+            let shown = grant.shown_id.to_string();
             if views
                 .iter()
                 .any(|view| view.grant == shown && view.delivery == Some(Delivery::Confirmed))
@@ -524,13 +524,13 @@ impl Theft {
     fn believes_thief(&mut self, device: NodeId) -> bool {
         let Some(thief) = self
             .thief
-            .filter(|thief| self.world.nodes[thief.0].kind == NodeKind::Vendor)
+            .filter(|thief| self.world.nodes[thief.0].kind == NodeKind::Company)
         else {
             return false;
         };
 
         // A backup that he runs as it is has the shop's log, and not one of his.
-        let log = self.inspect_peer(thief, |tx, peer| intact(log::own(tx, peer)).log);
+        let log = self.inspect_peer(thief, |tx, peer| intact(log::load_own(tx, peer)).log);
         if !self.shops_logs.contains(&log) {
             self.thiefs_logs.insert(log);
         }
@@ -539,14 +539,14 @@ impl Theft {
             !peer.is_doubted()
                 && self
                     .thiefs_logs
-                    .contains(&intact(log::theirs(tx, peer)).log)
+                    .contains(&intact(log::load_peer(tx, peer)).log)
         })
     }
 
     /// Looks at the one relationship that each node of this life has.
     fn inspect_peer<T>(&self, node: NodeId, look: impl FnOnce(&Tx<'_>, &Relationship) -> T) -> T {
         self.world
-            .inspect(node, |tx| look(tx, &intact(Relationship::all(tx))[0]))
+            .inspect(node, |tx| look(tx, &intact(Relationship::load_all(tx))[0]))
     }
 
     fn calm_down(&mut self) {

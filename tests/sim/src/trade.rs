@@ -20,14 +20,14 @@ pub const KEEPS: Duration = Duration::from_secs(40 * 86_400);
 
 /// A wish for energy in Lyon, open for thirty days.
 #[must_use]
-pub fn wish(terms: Option<&str>) -> wishes::Add {
+pub fn wish(terms: Option<&str>) -> wishes::AddWish {
     let text = OWN_TEXT.to_owned();
     let terms = terms.map(str::to_owned);
-    wishes::Add {
+    wishes::AddWish {
         text,
         category: Category::Energy,
         area: Area::parse("FR-69"),
-        most: None,
+        price_max: None,
         until: None,
         terms,
     }

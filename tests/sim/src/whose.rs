@@ -102,7 +102,7 @@ impl Abouts {
         path: &FieldPath,
         at_us: u64,
     ) {
-        if world.nodes[facts.owner.0].kind != NodeKind::Vendor {
+        if world.nodes[facts.owner.0].kind != NodeKind::Company {
             return;
         }
 

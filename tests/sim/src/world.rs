@@ -19,7 +19,7 @@ use allod_protocol::{
     model::id::{Exchange, Link, OutboundId},
     operations::{
         restore,
-        review::{self, Waiting},
+        review::{self, PendingReview},
     },
     step::{
         command::{
@@ -330,7 +330,7 @@ impl World {
 
         self.listens(id);
         if self.is_short_of_room(id) {
-            self.receive(id, Event::Room { is_short: true });
+            self.receive(id, Event::DiskLow { is_low: true });
         }
         self.run(id);
     }
@@ -343,13 +343,13 @@ impl World {
             self.short_of_room.remove(&id)
         };
         if changed {
-            self.receive(id, Event::Room { is_short });
+            self.receive(id, Event::DiskLow { is_low: is_short });
         }
     }
 
     /// Tells a node's running engine that its disk is full.
     pub fn fill_disk(&mut self, id: NodeId) {
-        self.receive(id, Event::Full { is_full: true });
+        self.receive(id, Event::DiskFull { is_full: true });
     }
 
     /// Whether a node's disk is nearly full.
@@ -369,12 +369,12 @@ impl World {
         let vault = node.vault();
         let now = node.now(self.now_us);
         let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
-        let Waiting {
+        let PendingReview {
             systems,
             keys,
             codes,
             ..
-        } = review::waiting(&tx).expect("a backup holds together");
+        } = review::load_pending(&tx).expect("a backup holds together");
         let ids = keys
             .iter()
             .map(|key| key.id.long())
@@ -408,7 +408,7 @@ impl World {
 
         loop {
             let (writes, next) =
-                restore::begin(&node.disk, &vault, kind, now, &mut node.rng, after)
+                restore::prepare_page(&node.disk, &vault, kind, now, &mut node.rng, after)
                     .expect("a backup holds together");
             node.disk.commit(&writes).expect("the disk is whole");
             after = next;
@@ -688,7 +688,7 @@ impl World {
     /// Gives a command and does not wait.
     pub fn give<C: Command>(&mut self, id: NodeId, command: C) -> Given<C::Output> {
         Given {
-            ticket: self.give_any(id, command.erase()).ticket,
+            ticket: self.give_any(id, command.into_any()).ticket,
             read: typed,
         }
     }

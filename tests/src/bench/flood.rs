@@ -50,8 +50,8 @@ impl Task for Report {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let peer = Relationship::named(tx, &customer(0))?;
-        let loan = Grant::open_with(tx, peer.id)?.remove(0);
+        let peer = Relationship::resolve(tx, &customer(0))?;
+        let loan = Grant::load_open_with(tx, peer.id)?.remove(0);
         let at = tx.wall();
         let line = UseLine {
             grant: loan.id,
@@ -67,13 +67,13 @@ impl Task for Report {
             kept: false,
         };
         let notes = UseNotes(self.0.iter().map(note).collect());
-        log::append_with(
+        log::append_with_extras(
             tx,
             &peer,
             &Used {
                 lines: vec![line; self.0.len()],
             },
-            &Extras::of(Some(&notes)),
+            &Extras::from_option(Some(&notes)),
             None,
         )?;
         Ok(())
@@ -97,7 +97,7 @@ fn reported_to(binary: &Path, home: &Path, uses: usize) -> Node {
     )
     .expect("it is lent");
     for numbers in Vec::from_iter(0..uses).chunks(LINES_OF_A_REPORT) {
-        pair.command(Who::Vendor, Report(numbers.to_vec()))
+        pair.command(Who::Company, Report(numbers.to_vec()))
             .expect("it is reported");
     }
 

@@ -10,9 +10,9 @@ mod load;
 
 use std::{net::TcpListener, path::PathBuf, process::Command, sync::Arc, time::Duration};
 
-use allod_core::{domain_file::key_text, market::json::About};
+use allod_core::{domain_file::format_key, market::json::MarketInfo};
 use allod_harness::{Running, market::seller_key};
-use allod_market::{Carried, Config, Internet, Market, Outside};
+use allod_market::{BoardFilter, Config, Internet, Market, Outside};
 use allod_protocol::model::{
     market::{MarketAccess, MarketUrl, NamedBy},
     time::Timestamp,
@@ -60,7 +60,7 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         round: Duration::from_secs(1),
         size_max_bytes: 16 << 30,
         scale: 1,
-        carried: Carried::default(),
+        carried: BoardFilter::default(),
         gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
         metrics: None,
     };
@@ -80,24 +80,24 @@ impl Outside for ThisMachine {
         Internet.now()
     }
 
-    fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
-        std::future::ready(Some(vec![key_text(
+    fn fetch_domain_keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
+        std::future::ready(Some(vec![format_key(
             &seller_key(&domain).public().to_bytes(),
         )]))
         .boxed()
     }
 
-    fn is_here(&self, _: &MarketUrl) -> bool {
+    fn is_local(&self, _: &MarketUrl) -> bool {
         true
     }
 
-    fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {
+    fn fetch_about(&self, market: MarketAccess) -> BoxFuture<'static, Option<MarketInfo>> {
         let local = format!(
             "http://127.0.0.1:{}",
             market.url.host().trim_end_matches(".example")
         );
         let url = MarketUrl::parse(&local).expect("each market is named after its port");
-        Internet.about(MarketAccess {
+        Internet.fetch_about(MarketAccess {
             url,
             named_by: NamedBy::Us { proxy: None },
         })

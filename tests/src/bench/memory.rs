@@ -61,7 +61,7 @@ pub fn run() {
 pub fn measure(engine: EngineName, relationships: usize) -> f64 {
     let dir = Dir::new();
     let home = dir.at("home");
-    let mut node = Node::create("shop", NodeKind::Vendor, Kept::OnDisk(engine), &home);
+    let mut node = Node::create("shop", NodeKind::Company, Kept::OnDisk(engine), &home);
     for page in prepared::pages(RECORDS, 1, 100) {
         node.ask(prepared::import(page));
     }
@@ -103,13 +103,13 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
     let bytes = std::fs::read(vault).map_err(|error| error.to_string())?;
     let vault = Vault::read(&bytes)
         .expect("it was written")
-        .unlock_open()
+        .unlock_unprotected()
         .expect("it has no passphrase");
     let engine: EngineName = serde_json::from_value(serde_json::json!(engine))
         .map_err(|_| "no such engine".to_owned())?;
     let store = allod_store::open(engine, Path::new(home), allod_store::IfMissing::Fail)
         .expect("the store opens");
-    let settings = Settings::new("shop", NodeKind::Vendor);
+    let settings = Settings::new("shop", NodeKind::Company);
     let mut node = Node::start(vault, store, settings, Duration::ZERO);
     node.step(Event::Listening {
         addresses: vec!["/ip4/127.0.0.1/tcp/4100".to_owned()],

@@ -144,7 +144,7 @@ impl Node {
         let bytes = self.engine.vault_bytes(&mut UnwrapErr(SysRng));
         Vault::read(&bytes)
             .expect("just written")
-            .unlock_open()
+            .unlock_unprotected()
             .expect("it has no passphrase")
     }
 
@@ -245,7 +245,7 @@ impl Node {
             ticket,
             Event::Command {
                 ticket,
-                command: command.erase(),
+                command: command.into_any(),
             },
         )
     }
@@ -302,7 +302,7 @@ impl Node {
 
     /// How many keys it keeps ready for the next read.
     pub fn cached_keys(&self) -> usize {
-        self.engine.cached_keys()
+        self.engine.cached_key_count()
     }
 
     /// What the last commit wrote.

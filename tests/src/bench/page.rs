@@ -78,7 +78,7 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
         let reason = Some(format!("</p><img src=x> شركة {}", "W".repeat(300)));
 
         pair.command(
-            Who::Vendor,
+            Who::Company,
             command::Ask {
                 lending,
                 optional: Vec::new(),

@@ -17,7 +17,8 @@ use allod_protocol::{
     },
     step::{
         command::{
-            self, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem, WordsAre,
+            self, Command, Input, Lending, Mode, NodeKind, Outcome, PairingStage, SetItem,
+            WordsComparison,
         },
         effect::{Channel, Effect},
         event::Event,
@@ -30,14 +31,14 @@ use super::node::{Kept, Node};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Who {
     Person,
-    Vendor,
+    Company,
 }
 
 impl Who {
     fn other(self) -> Who {
         match self {
-            Who::Person => Who::Vendor,
-            Who::Vendor => Who::Person,
+            Who::Person => Who::Company,
+            Who::Company => Who::Person,
         }
     }
 }
@@ -89,8 +90,8 @@ pub fn column(text: &str) -> Selector {
 pub fn item(path: FieldPath, text: &str) -> SetItem {
     SetItem {
         path,
-        explicit: None,
-        schema: None,
+        explicit_type: None,
+        schema_type: None,
         input: Input::Typed(Value::text(text)),
     }
 }
@@ -121,7 +122,7 @@ impl Pair {
     pub fn in_memory() -> Pair {
         let nowhere = std::path::Path::new("");
         let person = Node::create("alice", NodeKind::Person, Kept::InMemory, nowhere);
-        let vendor = Node::create("shop", NodeKind::Vendor, Kept::InMemory, nowhere);
+        let vendor = Node::create("shop", NodeKind::Company, Kept::InMemory, nowhere);
         Pair::of(person, vendor)
     }
 
@@ -139,7 +140,7 @@ impl Pair {
         };
         let addresses = vec!["/ip4/127.0.0.1/tcp/4100".to_owned()];
         pair.inbox
-            .push_back((Who::Vendor, Event::Listening { addresses }));
+            .push_back((Who::Company, Event::Listening { addresses }));
 
         pair.inbox.push_back((
             Who::Person,
@@ -162,7 +163,7 @@ impl Pair {
         let (ticket, event) = self
             .vendor
             .event_of(command::Invite::new(Duration::from_secs(60)));
-        self.run(Who::Vendor, event);
+        self.run(Who::Company, event);
         let Some(Ok(((invited, text, _), _))) = self.vendor.take_reply::<command::Invite>(ticket)
         else {
             panic!("an invitation is made")
@@ -183,10 +184,10 @@ impl Pair {
         );
 
         self.command(
-            Who::Vendor,
+            Who::Company,
             command::Confirm {
                 id: invited,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         )
         .expect("confirmed");
@@ -195,7 +196,7 @@ impl Pair {
             Who::Person,
             command::Confirm {
                 id: accepted.id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         )
         .expect("confirmed");
@@ -222,14 +223,14 @@ impl Pair {
     }
 
     fn try_ask_vendor<C: Command>(&mut self, command: C) -> Outcome<C::Output> {
-        self.command(Who::Vendor, command)
+        self.command(Who::Company, command)
     }
 
     /// One of the two.
     pub fn node(&mut self, who: Who) -> &mut Node {
         match who {
             Who::Person => &mut self.person,
-            Who::Vendor => &mut self.vendor,
+            Who::Company => &mut self.vendor,
         }
     }
 
@@ -257,7 +258,7 @@ impl Pair {
             while let Some((who, event)) = self.inbox.pop_front() {
                 let began = Instant::now();
                 let effects = self.node(who).step(event);
-                if who == Who::Vendor {
+                if who == Who::Company {
                     self.vendor_busy += began.elapsed();
                 }
                 for effect in effects {
@@ -265,7 +266,7 @@ impl Pair {
                 }
             }
 
-            for who in [Who::Person, Who::Vendor] {
+            for who in [Who::Person, Who::Company] {
                 if self.node(who).is_restless() {
                     self.inbox.push_back((who, Event::Tick));
                 }
@@ -290,7 +291,7 @@ impl Pair {
     /// Cuts the link that is newest.
     pub fn cut(&mut self) {
         let link = Link(self.links);
-        for who in [Who::Person, Who::Vendor] {
+        for who in [Who::Person, Who::Company] {
             self.inbox.push_back((who, Event::LinkDown { link }));
         }
     }
@@ -355,7 +356,7 @@ impl Pair {
             },
             Effect::Refuse { exchange } => self.refuse(exchange),
             Effect::ReplaceVault => self.inbox.push_front((who, Event::VaultReplaced)),
-            Effect::Happened(_)
+            Effect::Notify(_)
             | Effect::Market(_)
             | Effect::Protect { .. }
             | Effect::Publish { .. }

@@ -62,7 +62,7 @@ pub fn pages(
             .collect();
         let mut item = ImportItem::new(record(number), fields);
         // A payment has no identifier, and is known by its day, amount and text.
-        item.identity.likely = vec![format!("payment {number}")];
+        item.identity.natural_keys = vec![format!("payment {number}")];
         item
     };
     let mut next = 0;
@@ -107,9 +107,9 @@ pub fn statement(rows: usize) -> String {
     let today = time_text::now();
     for row in 0..rows {
         // There are no times before 1970, which is far enough for 400,000 rows.
-        let day =
-            &time_text::known_time(today.before(Duration::from_secs(row as u64 / 20 * 86_400)))
-                [..10];
+        let day = &time_text::format_sortable(
+            today.before(Duration::from_secs(row as u64 / 20 * 86_400)),
+        )[..10];
         let mixed = row * 2_654_435_761 % 4_294_967_291;
         let number = if row % 2 == 0 {
             mixed % 1_000
@@ -186,9 +186,10 @@ pub fn relationships(node: &Node, petnames: impl Iterator<Item = String>) -> Bat
             their_log: LogId::from_bytes(random()),
             signing: SigningIdentity::from_bytes(&random()),
             agreement: AgreementIdentity::from_bytes(&random()),
-            their_verify: random(),
-            their_static: random(),
-            keys: RelationshipSecret::next(&secret(), secret(), secret(), b"benchmark").schedule(),
+            their_verify_key: random(),
+            their_static_key: random(),
+            keys: RelationshipSecret::next(&secret(), secret(), secret(), b"benchmark")
+                .into_key_schedule(),
         };
         let until = now.wall.after(Duration::from_secs(600));
         let mut relationship =

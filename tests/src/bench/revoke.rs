@@ -200,11 +200,11 @@ fn bytes_of_others(person: &Node, writes: &Batch, grant: &str) -> usize {
     let vault = person.vault();
     let mut rng = UnwrapErr(SysRng);
     let tx = Tx::new(person.view(), &vault, &mut rng, person.now());
-    let relationship = Relationship::named(&tx, &petname(0)).expect("we met");
-    let grant =
-        allod_protocol::sharing::grant::Grant::named(&tx, grant).expect("it stays on record");
+    let relationship = Relationship::resolve(&tx, &petname(0)).expect("we met");
+    let grant = allod_protocol::sharing::grant::Grant::find_by_prefix(&tx, grant)
+        .expect("it stays on record");
     let peer = relationship.id;
-    let log = relationship.my_log;
+    let log = relationship.my_first_log;
     let ours = [
         *peer.as_bytes(),
         *log.as_bytes(),

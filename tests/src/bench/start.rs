@@ -22,7 +22,7 @@ use allod_protocol::{
     model::path::Path as FieldOrRecord,
     step::{
         command::{self, NodeKind},
-        store::Counted,
+        store::CheckProgress,
     },
 };
 use allod_store::EngineName;
@@ -234,9 +234,9 @@ fn count(engine: EngineName, home: &Path) -> Result<(), String> {
     let mut longest = 0_f64;
     loop {
         let piece = Instant::now();
-        let counted = store.count_on().map_err(|fault| fault.to_string())?;
+        let counted = store.continue_check().map_err(|fault| fault.to_string())?;
         longest = longest.max(piece.elapsed().as_secs_f64());
-        if counted == Counted::All {
+        if counted == CheckProgress::Finished {
             println!("{} {longest}", begun.elapsed().as_secs_f64());
             return Ok(());
         }
@@ -248,7 +248,7 @@ pub fn opened(engine: EngineName, home: &Path, vault: &Path) -> Node {
     let bytes = fs::read(vault).expect("the vault is there");
     let vault = Vault::read(&bytes)
         .expect("it was written")
-        .unlock_open()
+        .unlock_unprotected()
         .expect("it has no passphrase");
     let store =
         allod_store::open(engine, home, allod_store::IfMissing::Fail).expect("the store opens");

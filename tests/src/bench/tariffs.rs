@@ -6,8 +6,8 @@
 use std::{hint::black_box, time::Instant};
 
 use allod_finance::{
-    readings::Reading,
-    tariff::{self, Verdict, Year},
+    readings::MeterReading,
+    tariff::{self, ReadingYear, Verdict},
 };
 use allod_formats::{offer, time_text};
 use allod_protocol::{
@@ -25,29 +25,29 @@ const FIRST_S: i64 = 1_764_543_600;
 
 /// Measures and prints.
 pub fn run() {
-    let reading = |number: i64| Reading {
+    let reading = |number: i64| MeterReading {
         start_s: FIRST_S + number * 1_800,
         end_s: FIRST_S + (number + 1) * 1_800,
         kwh: format!("0.{:03}", 40 + number * 7_919 % 613)
             .parse()
             .expect("a number"),
     };
-    let readings: Vec<Reading> = (0..365 * 48).map(reading).collect();
+    let readings: Vec<MeterReading> = (0..365 * 48).map(reading).collect();
     let offers: Vec<Offer> = (0..TARIFFS).map(made_up).collect();
-    let zone = time_text::zone("Europe/Paris").expect("a known zone");
+    let zone = time_text::find_zone("Europe/Paris").expect("a known zone");
     let answers = [(ComputedAnswer::EnergyYearly, Some(Scalar::Integer(6_000)))];
 
     let judge = |offers: &[Offer]| {
         let began = Instant::now();
-        let year = Year::of(&readings, &zone);
+        let year = ReadingYear::from_readings(&readings, &zone);
         for offer in offers {
             assert!(
-                !black_box(tariff::cost(&offer.price, &year, &[]))
+                !black_box(tariff::compute_cost(&offer.price, &year, &[]))
                     .expect("it has a price")
                     .is_estimated()
             );
             assert_eq!(
-                tariff::judge(&offer.requires[0], "EUR", &answers),
+                tariff::evaluate_criterion(&offer.requires[0], "EUR", &answers),
                 Verdict::Met
             );
         }

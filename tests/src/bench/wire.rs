@@ -324,7 +324,7 @@ impl End {
                 Effect::Refuse { exchange } => self.send(Kind::Refusal, exchange, &[]),
                 Effect::ReplaceVault => self.step(Event::VaultReplaced),
                 Effect::Close { .. } => panic!("nodes that trust each other keep the link"),
-                Effect::Happened(_)
+                Effect::Notify(_)
                 | Effect::Market(_)
                 | Effect::Protect { .. }
                 | Effect::Publish { .. }

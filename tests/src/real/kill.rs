@@ -15,7 +15,7 @@ use std::{
 };
 
 use allod_harness::{Postgres, company::store_files};
-use allod_store::postgres::Pace;
+use allod_store::postgres::LeaseTiming;
 
 use super::{
     Extent, Findings, Form, Plan,
@@ -126,7 +126,7 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
     // A node that is killed within its takeover has not noted it, and waits as it would for a
     // stranger.
     let started_within =
-        STARTED_WITHIN + server.map_or(Duration::ZERO, |_| Pace::default().takeover);
+        STARTED_WITHIN + server.map_or(Duration::ZERO, |_| LeaseTiming::default().takeover);
     if plan.form == Form::Soak
         && starts
             .last()

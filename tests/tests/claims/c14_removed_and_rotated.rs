@@ -268,7 +268,7 @@ fn home_at_rest(node: &mut Node) -> (Loot, Vec<Vec<u8>>) {
         let jobs = loot
             .rows
             .iter()
-            .filter(|(key, _)| Table::of(key) == Some(Table::Jobs))
+            .filter(|(key, _)| Table::from_key(key) == Some(Table::Jobs))
             .count();
         if jobs > 0 {
             node.must_start();
@@ -287,7 +287,7 @@ fn vault_of(node: &Node) -> Vault {
     let bytes = std::fs::read(node.home.join("vault")).expect("a home has a vault");
     Vault::read(&bytes)
         .expect("a vault")
-        .unlock_open()
+        .unlock_unprotected()
         .expect("no passphrase")
 }
 

@@ -6,7 +6,7 @@ use allod_crypto::Vault;
 use allod_harness::{Company, Engine, Outcome, Postgres, World, canary, eventually, until};
 use allod_protocol::{sharing::mirror::DatabaseUrl, step::table::Table};
 use allod_sim::attacker::{Loot, Search, plunder};
-use allod_store::postgres::{Database, Secret, Target};
+use allod_store::postgres::{Database, DatabaseTarget, Secret};
 use data_encoding::HEXLOWER;
 use serde_json::json;
 
@@ -66,15 +66,15 @@ fn url(postgres: &Postgres, user: &str, database: &str) -> String {
 
 /// Shard 0's vault, as anybody gets it who has this database and the secret.
 fn vault(postgres: &Postgres, database: &str, company: &Company<'_>) -> Vault {
-    let target = Target::parse(&DatabaseUrl(url(postgres, "postgres", database))).unwrap();
+    let target = DatabaseTarget::parse(&DatabaseUrl(url(postgres, "postgres", database))).unwrap();
     let database = Database::open(
         target,
-        Secret::of(&fs::read(&company.secret_file).unwrap()).unwrap(),
+        Secret::from_file_content(&fs::read(&company.secret_file).unwrap()).unwrap(),
     )
     .unwrap();
-    Vault::read(&database.vault(0).unwrap())
+    Vault::read(&database.load_vault(0).unwrap())
         .unwrap()
-        .unlock_open()
+        .unlock_unprotected()
         .unwrap()
 }
 
@@ -261,7 +261,7 @@ fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_
     let present = eventually("the reseal", 60, || {
         Some(rows(&postgres, "postgres")).filter(|rows| {
             rows.iter()
-                .all(|(key, _)| Table::of(key) != Some(Table::Jobs))
+                .all(|(key, _)| Table::from_key(key) != Some(Table::Jobs))
         })
     });
     // Pages that are not yet used again hold the old rows too.

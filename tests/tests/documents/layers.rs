@@ -241,7 +241,10 @@ fn read(file: &Path, module: &[&str], layer: &dyn Fn(&[&str]) -> String, imports
         .match_indices("crate::")
         .chain(code.match_indices("super::"))
     {
-        used.extend(paths(module, &code[start..]));
+        let is_visibility = code[..start].ends_with("pub(in ");
+        if !is_visibility {
+            used.extend(paths(module, &code[start..]));
+        }
     }
 
     for path in used.iter().filter(|path| layer(path) != layer(module)) {

@@ -93,7 +93,11 @@ impl Assistant {
             revision,
             calls: 0,
         };
-        let hello = json!({ "protocolVersion": OLD, "capabilities": {}, "clientInfo": { "name": "test", "version": "1" } });
+        let hello = json!({
+            "protocolVersion": OLD,
+            "capabilities": {},
+            "clientInfo": { "name": "test", "version": "1" }
+        });
         if revision == OLD {
             assert_eq!(client.send("initialize", hello)["protocolVersion"], OLD);
             client

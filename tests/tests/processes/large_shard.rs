@@ -139,7 +139,9 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     let shard = company.shard();
     let mut batch = Batch::new();
     shard.database().add_shard(0, &[], &[]).unwrap();
-    shard.seize(&shard.database().shards().unwrap()[0]).unwrap();
+    shard
+        .seize(&shard.database().load_shards().unwrap()[0])
+        .unwrap();
     let sizes: [(&[u8], &[usize]); 5] = [
         (b"a", &[1, 0]),
         (b"b", &[]),
@@ -167,7 +169,7 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
         .unwrap();
     for (prefix, sizes) in sizes {
         assert_eq!(store.scan(prefix, None, 100).unwrap(), rows(prefix, sizes));
-        reads.push(shard.calls().reads.load(Ordering::Relaxed));
+        reads.push(shard.statement_counts().reads.load(Ordering::Relaxed));
     }
     assert_eq!(reads, [1, 1, 2, 3, 4]);
 
@@ -175,7 +177,7 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
     let store = PostgresStore::new(shard.clone());
     assert_eq!(store.get(b"0").unwrap(), None);
     store.prefetch(&[b"a".to_vec()]).unwrap();
-    assert_eq!(shard.calls().reads.load(Ordering::Relaxed), 6);
+    assert_eq!(shard.statement_counts().reads.load(Ordering::Relaxed), 6);
 
     // What was fetched for many people is never read after it has changed.
     let mut batch = Batch::new();
@@ -194,7 +196,7 @@ fn prefetching_changes_no_answer_where_rows_are_large_or_many() {
         (store.get(&[7, 1]).unwrap(), store.get(&[7, 2]).unwrap()),
         (Some(vec![7]), None)
     );
-    assert_eq!(shard.calls().reads.load(Ordering::Relaxed), 7);
+    assert_eq!(shard.statement_counts().reads.load(Ordering::Relaxed), 7);
     batch.put(vec![1, 1], vec![0]);
     batch.delete(vec![2, 1]);
     batch.put(vec![3, 0], vec![0]);
@@ -213,7 +215,9 @@ fn shard_with_people(company: &Company, people: u16) -> Arc<Shard> {
     let shard = company.shard();
     let mut batch = Batch::new();
     shard.database().add_shard(0, &[], &[]).unwrap();
-    shard.seize(&shard.database().shards().unwrap()[0]).unwrap();
+    shard
+        .seize(&shard.database().load_shards().unwrap()[0])
+        .unwrap();
     (0..people).for_each(|person| (0..2).for_each(|row| batch.put(row_of(person, row), vec![1])));
     PostgresStore::new(shard.clone()).commit(&batch).unwrap();
     shard
@@ -233,7 +237,7 @@ fn rows_that_were_fetched_ahead_need_no_second_statement_and_are_never_stale() {
             "SELECT coalesce(sum(calls), 0) FROM pg_stat_statements WHERE query LIKE '%LATERAL%'";
         company.postgres.sql(calls).parse::<u64>().unwrap()
     };
-    let reads = || shard.calls().reads.load(Ordering::Relaxed);
+    let reads = || shard.statement_counts().reads.load(Ordering::Relaxed);
     let fetched_ahead = || {
         let store = PostgresStore::new(shard.clone());
         let before = answered();
@@ -286,7 +290,7 @@ fn neighbours_are_fetched_as_one_range_and_somebody_with_many_rows_hides_nobody_
     let prefixes = |people: std::ops::Range<u16>| {
         Vec::from_iter(people.map(|person| row_of(person, 0)[..3].to_vec()))
     };
-    let reads = || shard.calls().reads.load(Ordering::Relaxed);
+    let reads = || shard.statement_counts().reads.load(Ordering::Relaxed);
 
     // Only a range of neighbours has the rows of somebody who was not asked for.
     let without_seventh = [prefixes(0..7), prefixes(8..40)].concat();
@@ -325,12 +329,15 @@ fn a_long_range_is_counted_without_reading_it() {
     let company = Company::new(binary());
     let shard = shard_with_people(&company, 5_000);
     let store = PostgresStore::new(shard.clone());
-    let before = shard.calls().reads.load(Ordering::Relaxed);
+    let before = shard.statement_counts().reads.load(Ordering::Relaxed);
     assert_eq!(
         store.count(b"p", Some(&row_of(0, 0)), usize::MAX).unwrap(),
         9_999
     );
-    assert_eq!(shard.calls().reads.load(Ordering::Relaxed), before + 2);
+    assert_eq!(
+        shard.statement_counts().reads.load(Ordering::Relaxed),
+        before + 2
+    );
     for limit in [0, 7, 512, 513] {
         assert_eq!(store.count(b"p", None, limit).unwrap(), limit);
     }

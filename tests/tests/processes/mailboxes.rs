@@ -41,7 +41,7 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
         ca: fs::read_to_string(&server.ca).ok(),
     };
     let mut imap = Imap::connect(&account).await.unwrap();
-    let folders = imap.folders().await.unwrap();
+    let folders = imap.list_folders().await.unwrap();
     let with = |role| {
         folders
             .iter()
@@ -62,17 +62,17 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
         (imap.uids_after(0).await, imap.uids_after(2).await),
         (Ok(vec![1, 2]), Ok(vec![]))
     );
-    let [deep, bill] = &imap.heads(&[1, 2, 3]).await.unwrap()[..] else {
+    let [deep, bill] = &imap.fetch_summaries(&[1, 2, 3]).await.unwrap()[..] else {
         panic!("two mails are there")
     };
     assert!(
         deep.may_have_files
             && bill.may_have_files
-            && bill.arrived.is_some()
+            && bill.arrived_s.is_some()
             && bill.header.starts_with(b"From: a@shop.example\r\n")
     );
     assert_eq!(
-        (imap.mail(2, 999).await, imap.mail(3, 999).await),
+        (imap.fetch_mail(2, 999).await, imap.fetch_mail(3, 999).await),
         (Ok(Some(BILL.into())), Ok(None))
     );
 
@@ -85,7 +85,7 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
     allod_mail::send(&account, SHOP, letter).await.unwrap();
     for _ in 0..2 {
         assert_eq!(
-            imap.keep_in_sent("<1@post.example>", letter).await,
+            imap.store_in_sent("<1@post.example>", letter).await,
             Ok(true)
         );
     }

@@ -11,8 +11,8 @@ use std::{
 };
 
 use allod_core::{
-    backup::{self, About},
-    kind::KindWord,
+    backup::{self, BackupMetadata},
+    kind::ConfiguredKind,
 };
 use allod_crypto::Vault;
 use allod_harness::{Engine, Node, World, eventually, raw_store, root};
@@ -57,7 +57,7 @@ fn the_homes_and_backups_of_the_oldest_supported_program_keep_their_records_loan
 #[test]
 fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes() {
     let retired = [Table::Records, Table::Identities, Table::LogIds]
-        .map(|table| Key::table(table).and(&[7; 16]));
+        .map(|table| Key::table(table).join(&[7; 16]));
     for key in retired.into_iter().chain([Key::meta("gifts")]) {
         let world = unpacked();
         let alice = world.nowhere("alice");
@@ -70,9 +70,13 @@ fn a_home_or_backup_with_rows_of_an_earlier_layout_is_refused_and_no_row_changes
         let file = world.place().join("earlier.backup");
         let vault = Vault::read(&fs::read(alice.home.join("vault")).unwrap())
             .unwrap()
-            .unlock_open()
+            .unlock_unprotected()
             .unwrap();
-        let about = About::new("0123abcd".to_owned(), "alice".to_owned(), KindWord::Person);
+        let about = BackupMetadata::new(
+            "0123abcd".to_owned(),
+            "alice".to_owned(),
+            ConfiguredKind::Person,
+        );
         backup::write(
             File::create(&file).unwrap(),
             &about,

@@ -3,7 +3,7 @@
 
 use std::{fs, process::Command};
 
-use allod_formats::import::paper::{fingerprint, record_of};
+use allod_formats::import::paper::{fingerprint, record_path_for};
 use allod_harness::{Engine, Node, World, control, http::Http, pair, raw_store, until};
 use allod_protocol::{record::files::PART_BYTES, step::table::Table};
 use allod_tests::papers::{self, Invoice};
@@ -59,7 +59,7 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
     let mut ben = world.person("ben");
     let here = world.place().display();
     let bill = bill();
-    let document = record_of(&fingerprint(bill.as_bytes()));
+    let document = record_path_for(&fingerprint(bill.as_bytes()));
     let link = format!("/files/{}", fingerprint(bill.as_bytes()));
     fs::write(format!("{here}/été;.hta"), &bill).unwrap();
     let import = format!("import '{here}/été;.hta'");
@@ -207,7 +207,7 @@ fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
         "with ZipFile('downloads/a.zip', 'w', 8) as z: z.write('swollen.xml'); z.comment = b'-' * 9999",
     );
     ana.does(&format!("collect add {}", folder.display()));
-    let document = record_of(&fingerprint(&bill));
+    let document = record_path_for(&fingerprint(&bill));
     until("the bill has come", 60, || {
         ana.tries(&format!("get {document}")).is_ok()
     });

@@ -4,10 +4,10 @@ use std::fs;
 
 use allod_formats::import::{
     self, Format, Hints, ImportError,
-    paper::{self, PAPER, PAPER_MAX_BYTES},
+    paper::{self, PAPER_JOB, PAPER_MAX_BYTES},
 };
 use allod_harness::{Engine, World};
-use allod_platform::sandbox::sent;
+use allod_platform::sandbox::encode_frames;
 use allod_tests::papers::{self, Invoice, stream};
 use serde_json::json;
 
@@ -38,10 +38,10 @@ fn bill() -> Invoice {
 
 /// The values of these fields of a file's record, with `-` for one that it lacks.
 fn read(bytes: &[u8], names: &[&str]) -> String {
-    let read = import::read(bytes, Hints::of("mail/scan 1.dat", None, None)).unwrap();
+    let read = import::read(bytes, Hints::new("mail/scan 1.dat", None, None)).unwrap();
     assert_eq!(
         read.records[0].record,
-        paper::record_of(&paper::fingerprint(bytes))
+        paper::record_path_for(&paper::fingerprint(bytes))
     );
 
     let value = |name: &&str| {
@@ -180,8 +180,10 @@ fn the_node_takes_no_malformed_value_from_a_child() {
         "discounts": [[{"year": 2026, "month": 2, "day": 31}, {"coefficient": 1, "scale": 0}]],
         "direct_debit": false, "is_exact": true, "is_sign_guessed": false, "text": "\u{202e}tea",
     }]);
-    let frames = sent(&[lie.to_string().as_bytes(), b"no reading"]);
-    let (format, kept) = paper::receive(PAPER.replay(&frames, b"")).unwrap().unwrap();
+    let frames = encode_frames(&[lie.to_string().as_bytes(), b"no reading"]);
+    let (format, kept) = paper::receive(PAPER_JOB.replay(&frames, b""))
+        .unwrap()
+        .unwrap();
     assert!(
         kept.author
             .is_some_and(|author| author.starts_with("[2J") && author.len() <= 256)

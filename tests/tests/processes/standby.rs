@@ -4,7 +4,7 @@ use std::net::{TcpListener, TcpStream};
 
 use allod_harness::{Company, Engine, Member, Node, Outcome, Postgres, World, control, until};
 use allod_protocol::sharing::mirror::DatabaseUrl;
-use allod_store::postgres::{Database, Secret, Target};
+use allod_store::postgres::{Database, DatabaseTarget, Secret};
 use serde_json::Value;
 
 use crate::page::{Door, status};
@@ -78,12 +78,15 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
     std::fs::write(&new_file, [9; 32]).unwrap();
     let replace = format!("store secret --new-file {}", new_file.display());
     let vault = |secret_file| {
-        let target = Target::parse(&DatabaseUrl(database.url())).unwrap();
-        let secret = Secret::of(&std::fs::read(secret_file).unwrap()).unwrap();
-        let bytes = Database::open(target, secret).unwrap().vault(0).unwrap();
+        let target = DatabaseTarget::parse(&DatabaseUrl(database.url())).unwrap();
+        let secret = Secret::from_file_content(&std::fs::read(secret_file).unwrap()).unwrap();
+        let bytes = Database::open(target, secret)
+            .unwrap()
+            .load_vault(0)
+            .unwrap();
         allod_crypto::Vault::read(&bytes)
             .unwrap()
-            .unlock_open()
+            .unlock_unprotected()
             .unwrap()
     };
     let old_vault = vault(&company.secret_file);

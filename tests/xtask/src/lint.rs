@@ -8,7 +8,7 @@ use crate::{
     systems,
 };
 
-/// rustfmt keeps code this narrow, but it leaves comments, strings and macros alone.
+/// The limit for what rustfmt leaves alone: comments, strings and the bodies of macros.
 const COLUMNS_MAX: usize = 120;
 /// In test code, a string literal longer than this counts as test data. Bytes.
 const TEST_DATA_BYTES: usize = COLUMNS_MAX / 2;

@@ -85,10 +85,10 @@ fn two_people_pair_and_see_the_same() {
         (&scanner.my_bundle, &scanner.their_bundle),
         (&bundles.1, &bundles.0)
     );
-    assert_eq!(inviter.my.signing.public(), bundles.0.verify_key);
-    assert_eq!(scanner.my.agreement.public(), bundles.1.agreement);
+    assert_eq!(inviter.my_keys.signing.public(), bundles.0.verify_key);
+    assert_eq!(scanner.my_keys.agreement.public(), bundles.1.agreement);
     assert_eq!(
-        (scanner.my.route_id, scanner.my.log_id),
+        (scanner.my_keys.route_id, scanner.my_keys.log_id),
         (bundles.1.route_id, bundles.1.log_id)
     );
     assert_eq!(inviter.transcript, scanner.transcript);
@@ -97,8 +97,8 @@ fn two_people_pair_and_see_the_same() {
         (scanner.sas.words(), scanner.sas.emoji())
     );
 
-    let inviter = inviter.rs.schedule();
-    let scanner = scanner.rs.schedule();
+    let inviter = inviter.secret.into_key_schedule();
+    let scanner = scanner.secret.into_key_schedule();
     assert_eq!(inviter.session_psk.expose(), scanner.session_psk.expose());
     assert_eq!(
         *inviter.chain_scanner.to_bytes(),
@@ -111,14 +111,14 @@ fn two_pairings_of_the_same_two_people_have_nothing_in_common() {
     let (one, _) = World::seeded(2).paired();
     let (other, _) = World::seeded(3).paired();
     assert!(
-        !one.my_bundle.shares_with(&other.my_bundle)
-            && !one.their_bundle.shares_with(&other.their_bundle)
+        !one.my_bundle.shares_key_or_id_with(&other.my_bundle)
+            && !one.their_bundle.shares_key_or_id_with(&other.their_bundle)
     );
     assert_ne!(one.transcript, other.transcript);
     assert!(one.sas != other.sas);
     assert_ne!(
-        one.rs.schedule().session_psk.expose(),
-        other.rs.schedule().session_psk.expose()
+        one.secret.into_key_schedule().session_psk.expose(),
+        other.secret.into_key_schedule().session_psk.expose()
     );
 }
 
@@ -200,7 +200,7 @@ fn an_inviter_whose_bundle_is_not_in_the_qr_is_refused_by_both_sides() {
     let psk = invitation.psk();
     inviter.handshake = Handshake::new(
         PATTERN,
-        Turn::Second,
+        NoiseRole::Responder,
         &inviter.secrets.agreement,
         None,
         &psk,
@@ -230,7 +230,7 @@ fn an_inviter_who_shows_the_right_bundle_without_its_key_is_refused() {
 
     inviter.handshake = Handshake::new(
         PATTERN,
-        Turn::Second,
+        NoiseRole::Responder,
         &thief,
         None,
         &invitation.psk(),
@@ -286,7 +286,7 @@ fn misbound(
 
     scanner.handshake = Handshake::new(
         PATTERN,
-        Turn::First,
+        NoiseRole::Initiator,
         mine,
         None,
         &invitation.psk(),
@@ -297,7 +297,7 @@ fn misbound(
     scanner.my_bundle = claimed;
     let first = scanner
         .handshake
-        .write(&commitment(&scanner.nonce, &scanner.my_bundle.to_bytes()))
+        .write_message(&commitment(&scanner.nonce, &scanner.my_bundle.to_bytes()))
         .unwrap();
     let (inviter, second) = inviter.on_first(&first).unwrap();
     let (scanner, third) = match scanner.on_second(&second, &mut rng) {
@@ -357,7 +357,7 @@ fn a_scanner_without_the_claimed_x_wing_key_is_refused_even_if_it_skips_its_own_
     let (inviter, scanner, _, mut rng) = World::seeded(13).fourth();
     let mut paired = inviter.paired;
     // It signs the transcript, and guesses the secret.
-    let said = said_by(&paired.transcript, Role::Scanner);
+    let said = proof_message(&paired.transcript, Role::Scanner);
     let guess = RelationshipSecret::from_key(SecretKey::from_bytes([0; 32]));
     let mut proof = scanner
         .secrets
@@ -365,11 +365,11 @@ fn a_scanner_without_the_claimed_x_wing_key_is_refused_even_if_it_skips_its_own_
         .sign(SIGNATURE_DOMAIN, &said)
         .to_vec();
     proof.extend_from_slice(&hmac32(&guess.confirm_key(Role::Scanner), &[&said]));
-    let fifth = inviter.said.seal(Role::Scanner, &proof, &mut rng);
+    let fifth = inviter.transcript.seal(Role::Scanner, &proof, &mut rng);
     paired.role = Role::Inviter;
     let inviter = InviterAwaitsFifth {
         paired,
-        said: inviter.said,
+        transcript: inviter.transcript,
     };
     assert_eq!(
         inviter.on_fifth(&fifth).err(),
@@ -417,7 +417,7 @@ fn the_inviter_too_refuses_an_echo_of_itself() {
 
     let mut handshake = Handshake::new(
         PATTERN,
-        Turn::First,
+        NoiseRole::Initiator,
         &scanner.agreement,
         None,
         &invitation.psk(),
@@ -427,14 +427,14 @@ fn the_inviter_too_refuses_an_echo_of_itself() {
     .unwrap();
     let nonce = [1; NONCE_BYTES];
     let first = handshake
-        .write(&commitment(&nonce, &claimed.to_bytes()))
+        .write_message(&commitment(&nonce, &claimed.to_bytes()))
         .unwrap();
     let xwing_public = inviter.my_bundle.xwing_public;
     let (inviter, second) = inviter.on_first(&first).unwrap();
-    handshake.read(&second).unwrap();
+    handshake.read_message(&second).unwrap();
     let (ciphertext, _) = xwing::encapsulate(&xwing_public, &mut rng).unwrap();
     let third = handshake
-        .write(&[nonce.as_slice(), &claimed.to_bytes(), &ciphertext].concat())
+        .write_message(&[nonce.as_slice(), &claimed.to_bytes(), &ciphertext].concat())
         .unwrap();
     assert_eq!(
         inviter.on_third(&third, &mut rng).err(),
@@ -447,20 +447,20 @@ fn a_proof_of_the_other_role_is_no_proof() {
     let (inviter, scanner, _) = World::seeded(16).fifth();
     let paired = inviter.paired;
     let outcome = Outcome {
-        rs: paired.rs,
+        secret: paired.secret,
         transcript: paired.transcript,
         sas: paired.sas,
     };
     let check = |proof: &[u8], role| {
-        check_proof(
+        verify_proof(
             proof,
             role,
-            &scanner.rs,
+            &scanner.secret,
             &scanner.transcript,
             &scanner.their_bundle,
         )
     };
-    let proof = outcome.proof(Role::Inviter, &paired.my.signing);
+    let proof = outcome.proof(Role::Inviter, &paired.my_keys.signing);
     assert_eq!(check(&proof, Role::Inviter), Ok(()));
     assert_eq!(
         check(&proof, Role::Scanner),
@@ -468,7 +468,7 @@ fn a_proof_of_the_other_role_is_no_proof() {
     );
     assert_eq!(
         check(
-            &outcome.proof(Role::Scanner, &paired.my.signing),
+            &outcome.proof(Role::Scanner, &paired.my_keys.signing),
             Role::Inviter
         ),
         Err(PairingRefused::BadSignature)
@@ -477,7 +477,7 @@ fn a_proof_of_the_other_role_is_no_proof() {
     // The right signature with a MAC under the other role's key.
     let mut mixed = proof;
     mixed[SIGNATURE_BYTES..]
-        .copy_from_slice(&outcome.proof(Role::Scanner, &paired.my.signing)[SIGNATURE_BYTES..]);
+        .copy_from_slice(&outcome.proof(Role::Scanner, &paired.my_keys.signing)[SIGNATURE_BYTES..]);
     assert_eq!(
         check(&mixed, Role::Inviter),
         Err(PairingRefused::BadConfirmation)
@@ -532,7 +532,7 @@ fn with_roles_the_other_way_round_in_one_prologue_nothing_opens() {
     swapped[32..].reverse();
     let mut handshake = Handshake::new(
         PATTERN,
-        Turn::First,
+        NoiseRole::Initiator,
         &scanner.agreement,
         None,
         &invitation.psk(),
@@ -540,7 +540,7 @@ fn with_roles_the_other_way_round_in_one_prologue_nothing_opens() {
         &mut rng,
     )
     .unwrap();
-    let first = handshake.write(&[0; 32]).unwrap();
+    let first = handshake.write_message(&[0; 32]).unwrap();
     assert!(!first_message_is_genuine(&invitation, &first));
 
     let refused = Inviter::begin(&invitation, inviter, &mut rng)
@@ -720,37 +720,38 @@ fn a_man_in_the_middle_who_knows_the_secret_is_seen_on_the_two_screens() {
 #[test]
 fn the_code_to_compare_depends_on_both_shares_and_both_bundles() {
     let (_, scanner, _, _) = World::seeded(23).third();
-    let mut said = scanner.said;
+    let mut said = scanner.transcript;
     let a = SecretKey::from_bytes([1; 32]);
     let b = SecretKey::from_bytes([2; 32]);
     let sas = |said: &Transcript, scanner, inviter| {
-        said.outcome(&a, &b, &[scanner; 32], &[inviter; 32]).sas
+        said.derive_outcome(&a, &b, &[scanner; 32], &[inviter; 32])
+            .sas
     };
     let base = sas(&said, 1, 2);
     assert!(base == sas(&said, 1, 2));
     assert!(base != sas(&said, 9, 2) && base != sas(&said, 1, 9) && base != sas(&said, 2, 1));
 
-    said.inviter[1] ^= 1;
+    said.inviter_bundle[1] ^= 1;
     assert!(base != sas(&said, 1, 2));
-    said.inviter[1] ^= 1;
-    said.scanner[1] ^= 1;
+    said.inviter_bundle[1] ^= 1;
+    said.scanner_bundle[1] ^= 1;
     assert!(base != sas(&said, 1, 2));
 }
 
 #[test]
 fn the_secret_and_what_is_signed_depend_on_everything_said() {
     let (_, scanner, _, _) = World::seeded(24).third();
-    let mut said = scanner.said;
+    let mut said = scanner.transcript;
     let secret = |byte| SecretKey::from_bytes([byte; 32]);
     let outcome = |said: &Transcript, for_inviter, for_scanner| {
-        let outcome = said.outcome(
+        let outcome = said.derive_outcome(
             &secret(for_inviter),
             &secret(for_scanner),
             &[1; 32],
             &[2; 32],
         );
         (
-            *outcome.rs.schedule().session_psk.expose(),
+            *outcome.secret.into_key_schedule().session_psk.expose(),
             outcome.transcript,
         )
     };
@@ -764,12 +765,15 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
     type Change = fn(&mut Transcript);
     let changes: [(&str, Change); 6] = [
         ("hash", |said| said.split.hash[0] ^= 1),
-        ("inviter", |said| said.inviter[9] ^= 1),
-        ("scanner", |said| said.scanner[9] ^= 1),
-        ("for inviter", |said| said.for_inviter[9] ^= 1),
-        ("for scanner", |said| said.for_scanner[9] ^= 1),
+        ("inviter", |said| said.inviter_bundle[9] ^= 1),
+        ("scanner", |said| said.scanner_bundle[9] ^= 1),
+        ("for inviter", |said| said.ciphertext_for_inviter[9] ^= 1),
+        ("for scanner", |said| said.ciphertext_for_scanner[9] ^= 1),
         ("split", |said| {
-            std::mem::swap(&mut said.split.from_first, &mut said.split.from_second)
+            std::mem::swap(
+                &mut said.split.from_initiator,
+                &mut said.split.from_responder,
+            )
         }),
     ];
 
@@ -783,8 +787,8 @@ fn the_secret_and_what_is_signed_depend_on_everything_said() {
     }
 
     let splits: [fn(&mut Transcript) -> &mut SecretKey; 2] = [
-        |said| &mut said.split.from_first,
-        |said| &mut said.split.from_second,
+        |said| &mut said.split.from_initiator,
+        |said| &mut said.split.from_responder,
     ];
     for split in splits {
         let kept = std::mem::replace(split(&mut said), secret(7));

@@ -13,7 +13,7 @@ use data_encoding::BASE32_NOPAD;
 
 use super::{
     AddressError, CHECKSUM_BYTES, DialAddress, InvitationError, MarketBox, PREFIX, RAW_MAX_BYTES,
-    Ways, beginning, checksum, find, parse,
+    Ways, checksum, find, parse_text, truncate_hash,
 };
 use crate::{identity::VerifyKey, key::sha256, limits::INVITATION_WAYS_MAX, reader::Reader};
 
@@ -45,7 +45,7 @@ impl CounterCode {
 
     /// Returns the first complete code in a text, by the rules of [`super::Invitation::find`].
     pub fn find(text: &str) -> Result<CounterCode, InvitationError> {
-        find::find(text, |piece| parse(piece, CounterCode::from_bytes))
+        find::find(text, |piece| parse_text(piece, CounterCode::from_bytes))
     }
 
     /// Parses the raw bytes. Any other version, and a key that can't be used, are
@@ -57,14 +57,14 @@ impl CounterCode {
 
         let mut reader = Reader {
             rest: raw,
-            error: InvitationError::CutShort,
+            error: InvitationError::Truncated,
         };
         if reader.u8()? != VERSION {
             return Err(InvitationError::Damaged);
         }
 
         let key = VerifyKey::from_bytes(reader.array()?);
-        let ways = reader.ways_to_end(raw, VERSION, INVITATION_WAYS_MAX)?;
+        let ways = reader.read_ways_and_checksum(raw, VERSION, INVITATION_WAYS_MAX)?;
         if !key.is_usable() {
             return Err(InvitationError::Damaged);
         }
@@ -89,7 +89,7 @@ impl CounterCode {
     /// The name by which its company looks it up. A code with the same key and other addresses has
     /// another name.
     pub fn name(&self) -> [u8; 16] {
-        beginning(&sha256(&[b"allod/code/name/1", &self.raw]))
+        truncate_hash(&sha256(&[b"allod/code/name/1", &self.raw]))
     }
 
     /// The key that verifies the invitations that are fetched with this code.

@@ -41,11 +41,11 @@ pub(super) fn find<T>(text: &str, parse: Parse<T>) -> Result<T, InvitationError>
         // In a link, the colon may be percent-encoded.
         let Some(rest) = [PREFIX, "ALLOD%3A"]
             .iter()
-            .find_map(|prefix| after(&text[start..], prefix))
+            .find_map(|prefix| strip_prefix_loosely(&text[start..], prefix))
         else {
             continue;
         };
-        match read(rest, parse) {
+        match parse_candidate(rest, parse) {
             Ok(found) => return Ok(found),
             Err(failed) if failed.consumed_bytes > furthest.consumed_bytes => furthest = failed,
             Err(_) => {}
@@ -65,7 +65,7 @@ fn is_filler(character: char) -> bool {
 }
 
 /// Strips a prefix, ignoring case and filler characters.
-fn after<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
+fn strip_prefix_loosely<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
     prefix.chars().try_fold(text, |rest, expected| {
         rest.trim_start_matches(is_filler)
             .strip_prefix(|found: char| found.eq_ignore_ascii_case(&expected))
@@ -73,7 +73,7 @@ fn after<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
 }
 
 /// Parses what follows a prefix, trying the end of each word as the end of the invitation.
-fn read<T>(rest: &str, parse: Parse<T>) -> Result<T, FailedParse> {
+fn parse_candidate<T>(rest: &str, parse: Parse<T>) -> Result<T, FailedParse> {
     let is_base32 = |character: char| matches!(character, 'A'..='Z' | 'a'..='z' | '2'..='7');
     let end = rest
         .find(|character| !is_base32(character) && !is_filler(character))
@@ -82,7 +82,7 @@ fn read<T>(rest: &str, parse: Parse<T>) -> Result<T, FailedParse> {
     // The buffer never grows, since reallocating would leave the secret behind.
     let mut candidate = Zeroizing::new(String::with_capacity(INVITATION_TEXT_MAX_BYTES));
     candidate.push_str(PREFIX);
-    let mut error = InvitationError::CutShort;
+    let mut error = InvitationError::Truncated;
     for word in rest[..end].split(is_filler).filter(|word| !word.is_empty()) {
         if candidate.len() + word.len() > INVITATION_TEXT_MAX_BYTES {
             return Err(FailedParse {

@@ -198,7 +198,7 @@ fn a_search_says_what_is_wrong_with_the_nearest_thing_to_an_invitation() {
         ),
         (
             format!("For Allod: `{}`. Allod: thanks", &text[..90]),
-            InvitationError::CutShort,
+            InvitationError::Truncated,
         ),
         (
             format!("{}0{}", &text[..90], &text[91..]),
@@ -229,7 +229,7 @@ fn every_shorter_text_is_cut_short() {
         for length in PREFIX.len()..text.len() {
             assert_eq!(
                 refused(&text[..length]),
-                Some(InvitationError::CutShort),
+                Some(InvitationError::Truncated),
                 "{length} of {}",
                 text.len()
             );
@@ -265,7 +265,7 @@ fn every_wrong_character_is_noticed() {
             assert!(
                 matches!(
                     error,
-                    Some(InvitationError::Damaged | InvitationError::CutShort)
+                    Some(InvitationError::Damaged | InvitationError::Truncated)
                 ),
                 "{place} {error:?}"
             );

@@ -18,7 +18,7 @@ pub struct OfferAmount {
 impl From<Amount> for OfferAmount {
     fn from(amount: Amount) -> Self {
         Self {
-            number: OfferNumber::of_cents(amount.cents).0,
+            number: OfferNumber::from_cents(amount.cents).0,
             currency: amount.currency,
         }
     }
@@ -49,7 +49,7 @@ pub struct OfferNumber(pub Decimal);
 impl OfferNumber {
     /// A number with two decimals. One that does not fit becomes the largest.
     #[must_use]
-    pub fn of_cents(cents: i128) -> Self {
+    pub fn from_cents(cents: i128) -> Self {
         Self(Decimal::try_from_i128_with_scale(cents, 2).unwrap_or(Decimal::MAX))
     }
 

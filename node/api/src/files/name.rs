@@ -3,25 +3,25 @@
 /// The longest name without its ending. File systems allow 255 bytes.
 const STEM_MAX_BYTES: usize = 120;
 /// The endings of data, which no system runs when the file is opened.
-const ENDINGS: [&str; 25] = [
+const HARMLESS_EXTENSIONS: [&str; 25] = [
     "pdf", "xml", "txt", "csv", "tsv", "json", "eml", "mbox", "zip", "jpg", "jpeg", "png", "gif",
     "heic", "tif", "tiff", "webp", "docx", "xlsx", "odt", "ods", "vcf", "ics", "ofx", "bin",
 ];
 /// What Windows takes for a device, whatever digit or ending follows.
-const DEVICES: [&str; 6] = ["con", "prn", "aux", "nul", "com", "lpt"];
+const WINDOWS_DEVICES: [&str; 6] = ["con", "prn", "aux", "nul", "com", "lpt"];
 
 /// A name without folders or invisible letters. Any ending that is not known to be harmless gets
 /// `.bin` behind it.
 #[must_use]
 pub fn safe_name(name: &str) -> String {
-    let (stem, extension) = split(name);
+    let (stem, extension) = clean_and_split(name);
     format!("{stem}.{}", extension.unwrap_or("bin"))
 }
 
 /// Like [`safe_name`], but a PDF always ends as one, and XML does unless its name is harmless.
 #[must_use]
 pub fn safe_name_for(name: &str, bytes: &[u8]) -> String {
-    match split(name) {
+    match clean_and_split(name) {
         (stem, _) if bytes.starts_with(b"%PDF") => format!("{stem}.pdf"),
         (stem, None) if bytes.starts_with(b"<?xml") => format!("{stem}.xml"),
         _ => safe_name(name),
@@ -29,10 +29,10 @@ pub fn safe_name_for(name: &str, bytes: &[u8]) -> String {
 }
 
 /// Returns the cleaned name without its harmless extension, and that extension.
-fn split(name: &str) -> (String, Option<&'static str>) {
+fn clean_and_split(name: &str) -> (String, Option<&'static str>) {
     let name = name.rsplit(['/', '\\']).next().unwrap_or_default();
     if let Some((stem, extension)) = name.rsplit_once('.')
-        && let Some(harmless) = ENDINGS
+        && let Some(harmless) = HARMLESS_EXTENSIONS
             .into_iter()
             .find(|known| extension.eq_ignore_ascii_case(known))
     {
@@ -60,7 +60,7 @@ fn clean_stem(stem: &str) -> String {
 fn names_device(stem: &str) -> bool {
     let first_part = stem.split('.').next().unwrap_or_default();
     let letters = first_part.trim_end().trim_end_matches(char::is_numeric);
-    DEVICES
+    WINDOWS_DEVICES
         .iter()
         .any(|device| letters.eq_ignore_ascii_case(device))
 }

@@ -30,14 +30,14 @@ impl Day {
     }
 
     /// The day of a moment, in this computer's time zone.
-    pub fn of(time: Timestamp) -> Self {
+    pub fn from_timestamp(time: Timestamp) -> Self {
         let moment =
             jiff::Timestamp::from_millisecond(time.as_millis().cast_signed()).unwrap_or_default();
         Self(moment.to_zoned_datetime(TimeZone::system()).date())
     }
 
     /// The day that is `days` later, or earlier if that is negative.
-    pub fn plus(self, days: i64) -> Self {
+    pub fn add_days(self, days: i64) -> Self {
         let span = jiff::SignedDuration::from_hours(24 * days);
         Self(self.0.saturating_add(span))
     }
@@ -50,7 +50,7 @@ impl Day {
         Self(self.0.last_of_month())
     }
 
-    pub fn since(self, earlier: Self) -> i64 {
+    pub fn days_since(self, earlier: Self) -> i64 {
         self.0.duration_since(earlier.0).as_hours() / 24
     }
 

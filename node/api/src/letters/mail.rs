@@ -13,17 +13,17 @@ const BOUNCE_WITHIN_DAYS: i64 = 7;
 
 /// Replies that share a limit, so that one sort can't crowd out another.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Share {
+enum ReplyQuota {
     Replies,
     Automatic,
     Doubtful,
     Bounces,
 }
 
-impl Share {
+impl ReplyQuota {
     /// Together with the mails that Allod sends, these leave a fifth of a record's fields to the
     /// person's own steps.
-    const fn most(self) -> usize {
+    const fn limit(self) -> usize {
         match self {
             Self::Replies => 8,
             Self::Automatic | Self::Doubtful => 4,
@@ -36,8 +36,10 @@ impl Share {
 pub const MAILINGS_MAX: usize = 10;
 
 /// The day of a time in RFC 3339.
-fn day(at: &str) -> Day {
-    parse_rfc3339(at).map(Day::of).unwrap_or_default()
+fn day_of(at: &str) -> Day {
+    parse_rfc3339(at)
+        .map(Day::from_timestamp)
+        .unwrap_or_default()
 }
 
 json_enums! {
@@ -72,7 +74,7 @@ json_structs! {
 
 impl Mailing {
     pub fn day(&self) -> Day {
-        day(&self.at)
+        day_of(&self.at)
     }
 }
 
@@ -129,7 +131,7 @@ json_structs! {
 
 impl LetterReply {
     pub fn day(&self) -> Day {
-        day(&self.at)
+        day_of(&self.at)
     }
 
     /// Whether anybody who saw the letter's subject could have written it.
@@ -142,12 +144,12 @@ impl LetterReply {
         self.kind != ReplyKind::Bounce && !self.delayed
     }
 
-    fn share(&self) -> Share {
+    fn quota(&self) -> ReplyQuota {
         match self.kind {
-            ReplyKind::Bounce => Share::Bounces,
-            _ if self.is_doubtful() => Share::Doubtful,
-            ReplyKind::Automatic => Share::Automatic,
-            ReplyKind::Reply => Share::Replies,
+            ReplyKind::Bounce => ReplyQuota::Bounces,
+            _ if self.is_doubtful() => ReplyQuota::Doubtful,
+            ReplyKind::Automatic => ReplyQuota::Automatic,
+            ReplyKind::Reply => ReplyQuota::Replies,
         }
     }
 }
@@ -161,17 +163,17 @@ impl Proceeding {
     }
 
     /// The last attempt to send the newest letter, of those that may have left.
-    pub fn mailing(&self) -> Option<&Mailing> {
-        let newest = self.newest() as u64;
+    pub fn last_mailing(&self) -> Option<&Mailing> {
+        let newest = self.newest_letter_index() as u64;
         self.mailings
             .iter()
             .rfind(|mailing| mailing.letter == newest && mailing.outcome != MailingOutcome::Refused)
     }
 
     /// That attempt, if the letter still waits because it bounced or its outcome is unknown.
-    pub fn mishap(&self) -> Option<&Mailing> {
+    pub fn failed_mailing(&self) -> Option<&Mailing> {
         if self.is_unsent() {
-            self.mailing()
+            self.last_mailing()
         } else {
             None
         }
@@ -179,7 +181,7 @@ impl Proceeding {
 
     /// Whether the newest letter may have left, although it does not count as sent.
     pub fn is_in_doubt(&self) -> bool {
-        self.mishap()
+        self.failed_mailing()
             .is_some_and(|mailing| mailing.outcome == MailingOutcome::Unknown)
     }
 
@@ -194,22 +196,22 @@ impl Proceeding {
         };
 
         let is_last_mailing = self
-            .mailing()
+            .last_mailing()
             .is_some_and(|last| last.message_id == mailing.message_id);
         is_last_mailing
             && self.steps.last().is_some_and(is_mailed)
-            && bounced_on.since(mailing.day()) <= BOUNCE_WITHIN_DAYS
+            && bounced_on.days_since(mailing.day()) <= BOUNCE_WITHIN_DAYS
             && !self.replies.iter().any(is_proof)
     }
 
     /// The replies in the order of their arrival.
-    pub fn arrived(&self) -> Vec<&LetterReply> {
+    pub fn replies_by_arrival(&self) -> Vec<&LetterReply> {
         let mut replies: Vec<_> = self.replies.iter().collect();
         replies.sort_by_key(|reply| &reply.at);
         replies
     }
 
-    pub fn reply(&self, id: &str) -> Option<&LetterReply> {
+    pub fn find_reply(&self, id: &str) -> Option<&LetterReply> {
         self.replies.iter().find(|reply| reply.reply == id)
     }
 
@@ -219,27 +221,27 @@ impl Proceeding {
     }
 
     /// Whether Allod offers to file a reply. An answer settles the mail that came before it.
-    pub fn offers(&self, reply: &LetterReply) -> bool {
-        let is_later = |answer: &LetterStep| match self.reply(&answer.reply) {
+    pub fn can_file(&self, reply: &LetterReply) -> bool {
+        let is_later = |answer: &LetterStep| match self.find_reply(&answer.reply) {
             Some(filed) => reply.at > filed.at,
             None => reply.day() > answer.on,
         };
         reply.kind == ReplyKind::Reply
             && !self.has_filed(reply)
-            && self.last(StepKind::Withdrawn).is_none()
-            && self.answer().is_none_or(is_later)
+            && self.last_step(StepKind::Withdrawn).is_none()
+            && self.last_answer().is_none_or(is_later)
     }
 
     /// Whether the person has yet to say what a reply is, or to reply to it.
     pub fn is_open(&self, reply: &LetterReply) -> bool {
-        self.offers(reply) && !reply.aside && !self.has_replied_to(reply)
+        self.can_file(reply) && !reply.aside && !self.has_replied_to(reply)
     }
 
     /// Whether a mail may be the answer, even if the person has replied to it.
     pub fn has_unfiled_reply(&self) -> bool {
         self.replies
             .iter()
-            .any(|reply| self.offers(reply) && !reply.aside)
+            .any(|reply| self.can_file(reply) && !reply.aside)
     }
 
     /// What became of the last mail to this address.
@@ -251,7 +253,7 @@ impl Proceeding {
     }
 
     /// The mailing that went out after this bounce, if there is one.
-    pub fn resent(&self, bounce: &LetterReply) -> Option<&Mailing> {
+    pub fn mailing_after_bounce(&self, bounce: &LetterReply) -> Option<&Mailing> {
         let is_bounced = |mailing: &Mailing| {
             mailing.outcome == MailingOutcome::Bounced && mailing.to == bounce.undelivered_to
         };
@@ -264,8 +266,8 @@ impl Proceeding {
 
     /// Whether one more reply of this sort is kept.
     pub fn has_room_for(&self, reply: &LetterReply) -> bool {
-        let quota = reply.share();
-        let stored = self.replies.iter().filter(|stored| stored.share() == quota);
-        stored.count() < quota.most()
+        let quota = reply.quota();
+        let stored = self.replies.iter().filter(|stored| stored.quota() == quota);
+        stored.count() < quota.limit()
     }
 }

@@ -161,7 +161,7 @@ json_structs! {
 
 impl MoveJson {
     /// The lines that are still to do.
-    pub fn open(&self) -> impl Iterator<Item = &MoveTaskJson> {
+    pub fn open_tasks(&self) -> impl Iterator<Item = &MoveTaskJson> {
         self.items.iter().filter(|task| task.state.is_open())
     }
 

@@ -77,7 +77,7 @@ json_enums! {
 
 impl ContractKind {
     /// Guesses the kind from the category of the payments.
-    pub fn of_category(category: &str) -> Option<Self> {
+    pub fn from_category(category: &str) -> Option<Self> {
         match category {
             "leisure" => Some(Self::Subscription),
             "phone" => Some(Self::Phone),
@@ -164,7 +164,7 @@ json_enums! {
 
 impl MoveRole {
     /// Guesses a company's role from the payments between it and the person.
-    pub fn of(company: &CompanyJson) -> Self {
+    pub fn guess(company: &CompanyJson) -> Self {
         let Some(paid) = company.bank.as_ref().filter(|paid| !paid.is_at_a_till()) else {
             return Self::Other;
         };

@@ -84,7 +84,7 @@ json_structs! {
 
 impl Proceeding {
     /// The person's replies that left, or may have.
-    pub fn written_back(&self) -> impl Iterator<Item = &OwnReply> {
+    pub fn sent_own_replies(&self) -> impl Iterator<Item = &OwnReply> {
         self.own_replies
             .iter()
             .filter(|own| own.mailing.outcome != MailingOutcome::Refused)
@@ -107,7 +107,7 @@ impl Proceeding {
 
     /// The person's last reply, if it bounced or may not have left, and nothing was noted since.
     pub fn lost_reply(&self) -> Option<&OwnReply> {
-        let last = self.written_back().last()?;
+        let last = self.sent_own_replies().last()?;
         if last.mailing.outcome == MailingOutcome::Sent {
             return None;
         }

@@ -1,10 +1,10 @@
 //! One request by letter: what was asked, and each step since. Steps are only ever added.
 
-use allod_formats::import::record_name;
+use allod_formats::import::derive_record_id;
 
 use crate::{
     ContractNotice, Day, Law, Letter, LetterMove, LetterReply, Mailing, Medium, MoveRole, OwnReply,
-    RightWord, addressee, field::Optional,
+    RightWord, addressee_id, field::Optional,
 };
 
 json_structs! {
@@ -57,7 +57,7 @@ impl Proceeding {
 
     /// The id of the company to which its letters go.
     pub fn addressee(&self) -> String {
-        addressee(&self.company, &self.who)
+        addressee_id(&self.company, &self.who)
     }
 
     /// The move, if the letter is a notice to a supplier and not a correction of data.
@@ -96,13 +96,13 @@ impl Proceeding {
     }
 
     /// The last day of the cancelled contract, if the person has stated one.
-    pub fn said_end(&self) -> Option<Day> {
+    pub fn stated_end(&self) -> Option<Day> {
         self.steps.iter().rev().find_map(|step| step.ends)
     }
 
     /// Whether a letter to the company reveals more than the person's name and email address. Later
     /// letters quote and enclose the earlier ones, and the company's answers.
-    pub fn has_values(&self) -> bool {
+    pub fn reveals_personal_data(&self) -> bool {
         let reveals_more = |step: &LetterStep| {
             let has_address = step.what != StepKind::Complaint
                 && step.letter.iter().any(|letter| letter.from.len() > 2);
@@ -115,14 +115,14 @@ impl Proceeding {
     }
 
     /// The letters that went out. A second `Sent` for the same letter corrects the first.
-    pub fn posted(&self) -> Vec<PostedLetter<'_>> {
+    pub fn posted_letters(&self) -> Vec<PostedLetter<'_>> {
         let mut letters = Vec::new();
         for (index, written) in self.steps.iter().enumerate() {
             if written.what.is_letter()
-                && let Some(sent) = self.sent(index)
+                && let Some(sent) = self.sent_step(index)
             {
                 letters.push(PostedLetter {
-                    place: index,
+                    index,
                     written,
                     sent,
                 });
@@ -132,7 +132,7 @@ impl Proceeding {
     }
 
     /// The step that says how the letter at this index went out, unless it came back since.
-    pub fn sent(&self, index: usize) -> Option<&LetterStep> {
+    pub fn sent_step(&self, index: usize) -> Option<&LetterStep> {
         let later_steps = self.steps[index + 1..]
             .iter()
             .take_while(|step| !step.what.is_letter());
@@ -144,22 +144,22 @@ impl Proceeding {
 
     /// The last letter of this kind that went out.
     pub fn last_posted(&self, what: StepKind) -> Option<PostedLetter<'_>> {
-        self.posted()
+        self.posted_letters()
             .into_iter()
             .rfind(|posted| posted.written.what == what)
     }
 
     /// The copies that are enclosed with the letter at this index.
-    pub fn enclosed(&self, index: usize) -> Vec<Letter> {
-        self.posted()
+    pub fn enclosures(&self, index: usize) -> Vec<Letter> {
+        self.posted_letters()
             .into_iter()
-            .filter(|posted| posted.place < index && posted.written.what != StepKind::Complaint)
+            .filter(|posted| posted.index < index && posted.written.what != StepKind::Complaint)
             .filter_map(|posted| posted.written.letter.clone())
             .collect()
     }
 
     /// The index of the newest letter.
-    pub fn newest(&self) -> usize {
+    pub fn newest_letter_index(&self) -> usize {
         self.steps
             .iter()
             .rposition(|step| step.what.is_letter())
@@ -167,7 +167,7 @@ impl Proceeding {
     }
 
     /// The name of a letter's files, without the extension: the company, the day, and what it is.
-    pub fn stem(&self, index: usize) -> String {
+    pub fn file_stem(&self, index: usize) -> String {
         let step = &self.steps[index];
         let what = if step.what == StepKind::Request {
             self.topic().to_owned()
@@ -176,18 +176,18 @@ impl Proceeding {
         };
         format!(
             "{}-{}-{what}",
-            record_name(&self.who),
+            derive_record_id(&self.who),
             String::from(step.on)
         )
     }
 
     /// The last step of this kind.
-    pub fn last(&self, what: StepKind) -> Option<&LetterStep> {
+    pub fn last_step(&self, what: StepKind) -> Option<&LetterStep> {
         self.steps.iter().rfind(|step| step.what == what)
     }
 
     /// The last step that is an answer, in full, in part or as a refusal.
-    pub fn answer(&self) -> Option<&LetterStep> {
+    pub fn last_answer(&self) -> Option<&LetterStep> {
         self.steps.iter().rfind(|step| step.what.is_answer())
     }
 }
@@ -196,7 +196,7 @@ impl Proceeding {
 #[derive(Clone, Copy)]
 pub struct PostedLetter<'p> {
     /// The index of `written` among the steps.
-    pub place: usize,
+    pub index: usize,
     /// The step at which it was written.
     pub written: &'p LetterStep,
     /// The step at which it was sent.

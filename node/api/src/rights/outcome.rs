@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use allod_protocol::{
     exchanges::rights::{
         self, COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, Outcome, Right, SystemOutcome,
@@ -45,7 +45,7 @@ json_structs! {
 impl RightOutcomeJson {
     /// What the answer to a request did. `copies_remain` says that the company has not yet
     /// confirmed the purge of the copies that an erasure gave back.
-    pub fn of(request: &rights::Request, transfer: Option<Transfer>, copies_remain: bool) -> Self {
+    pub fn new(request: &rights::Request, transfer: Option<Transfer>, copies_remain: bool) -> Self {
         let covered = request.covered.clone().unwrap_or_default();
         let mut json = Self {
             transfer: transfer.map(Word::Known),
@@ -133,7 +133,7 @@ json_structs! {
 
 impl SystemPartJson {
     /// Each kind that it gave or removed, with the id of its sentence.
-    pub fn done(&self) -> impl Iterator<Item = (&'static str, &KindCountJson)> {
+    pub fn given_and_erased(&self) -> impl Iterator<Item = (&'static str, &KindCountJson)> {
         let given = self
             .given
             .iter()
@@ -146,7 +146,7 @@ impl SystemPartJson {
     }
 
     pub fn is_empty(&self) -> bool {
-        self.done().next().is_none() && self.kept.is_empty()
+        self.given_and_erased().next().is_none() && self.kept.is_empty()
     }
 }
 
@@ -164,7 +164,7 @@ impl From<&SystemOutcome> for SystemPartJson {
         let kept = system.kept.iter().map(|retained| KindKeptJson {
             kind: retained.kind.to_string(),
             records: retained.records,
-            until: retained.until.map(known_time),
+            until: retained.until.map(format_sortable),
             ground: retained.ground.clone(),
         });
         let given = counts(&system.given);
@@ -201,7 +201,7 @@ json_structs! {
 
 impl KindKeptJson {
     /// The id of its sentence.
-    pub const fn message(&self) -> &'static str {
+    pub const fn message_id(&self) -> &'static str {
         if self.until.is_some() {
             "rights-system-keeps"
         } else {
@@ -280,7 +280,7 @@ json_structs! {
 
 impl EvidenceJson {
     /// The ids of its two sentences: what is the same, and on whose word.
-    pub const fn messages(self) -> [&'static str; 2] {
+    pub const fn message_ids(self) -> [&'static str; 2] {
         let same = match self.same {
             SameWord::Number => "rights-same-number",
             SameWord::Email => "rights-same-email",
@@ -327,7 +327,7 @@ pub fn is_annex(kind: &str) -> bool {
 
 /// Keeps the values of an answer that may be lent to another company. This drops the first
 /// company's conclusions, and its ids, by which two companies could match a person.
-pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
+pub fn retain_lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
     let concluded: BTreeSet<String> = values
         .iter()
         .filter_map(|value| value.path.strip_suffix(CONCLUDED))

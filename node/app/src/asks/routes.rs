@@ -5,19 +5,19 @@ use allod_api::{
     ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
 };
 use allod_protocol::{
-    exchanges::rules::FlagsOf,
+    exchanges::rules::GetFlags,
     operations::view,
-    sharing::terms::choice::Loan,
-    step::command::{self, AskDirection, AskState, Asking, Lending},
+    sharing::terms::choice::PlannedGrant,
+    step::command::{self, AskDirection, AskState, Lending, PairingAsk},
 };
 
-use super::alike;
+use super::similar_values;
 use crate::{
-    pairing::routes::read_planned_ask,
+    pairing::routes::parse_planned_ask,
     server::{
-        Api, Proved, Reply, Routes, bad_parameter,
-        input::{read_mode, selectors},
-        page, read_optional_time,
+        Api, PassphraseVerified, Reply, Routes, bad_parameter,
+        input::{parse_selectors, require_mode},
+        parse_optional_timestamp, parse_page,
     },
     terms,
 };
@@ -61,14 +61,14 @@ async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
         terms,
         lasts_s: None,
     };
-    send(&api, peer, *read_planned_ask(planned)?).await
+    send(&api, peer, *parse_planned_ask(planned)?).await
 }
 
 /// Handles `GET /v1/asks`.
 async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
     let direction = request.direction;
     let only_open = request.open;
-    let page = page(request.limit, request.after)?;
+    let page = parse_page(request.limit, request.after)?;
 
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() {
@@ -76,10 +76,12 @@ async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
             direction,
             only_open,
         };
-        return Ok(Items::of(crate::listings::page(&api, listing, page).await?));
+        return Ok(Items::from_listing(
+            crate::listings::read_page(&api, listing, page).await?,
+        ));
     }
 
-    api.answer(view::Asks {
+    api.answer(view::ListAsks {
         direction,
         only_open,
         page,
@@ -88,15 +90,15 @@ async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
 }
 
 /// Sends an ask now. If it names both an end and a duration, the earlier end holds.
-pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
-    let Asking {
+pub async fn send(api: &Api, peer: String, ask: PairingAsk) -> Reply<AskedJson> {
+    let PairingAsk {
         required,
         optional,
         purpose,
         reason,
         benefit,
         until,
-        lasts,
+        duration: lasts,
         mode,
         terms,
     } = ask;
@@ -124,7 +126,7 @@ pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
 /// Handles `GET /v1/asks/{id}`.
 async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
     let (ask, mut values) = api.output(view::AskDetail { ask: id }).await?;
-    let flags = AskFlagJson::of(api.output(FlagsOf(ask.ask.clone())).await?);
+    let flags = AskFlagJson::from_flags(api.output(GetFlags(ask.ask.clone())).await?);
 
     let mut terms_choice = None;
     let mut alike = Vec::new();
@@ -136,10 +138,10 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
                 .iter()
                 .map(|(selector, _)| selector.clone())
                 .collect();
-            preview(&api, command::Missing::Skipped, &asked, &mut values).await?;
+            preview(&api, command::OnMissingField::Skip, &asked, &mut values).await?;
         }
-        terms_choice = terms::choice_for(&api, &ask.ask).await;
-        alike = alike::find(&api, &ask, &values).await?;
+        terms_choice = terms::find_choice_for_ask(&api, &ask.ask).await;
+        alike = similar_values::find(&api, &ask, &values).await?;
     }
 
     let mut detail = AskDetailJson {
@@ -160,7 +162,7 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
 /// Handles `POST /v1/asks/{id}/answer`.
 async fn answer(
     api: Api,
-    proved: Option<axum::Extension<Proved>>,
+    proved: Option<axum::Extension<PassphraseVerified>>,
     request: AnswerAsk,
 ) -> Reply<GrantedJson> {
     let id = request.id;
@@ -170,16 +172,16 @@ async fn answer(
         check(&api, &id).await?;
     }
 
-    let until = read_optional_time(&request.until)?;
-    let mode = request.mode.as_ref().map(read_mode).transpose()?;
+    let until = parse_optional_timestamp(&request.until)?;
+    let mode = request.mode.as_ref().map(require_mode).transpose()?;
     let only = match request.only {
-        Some(only) => selectors(&only)?,
+        Some(only) => parse_selectors(&only)?,
         None => {
             let (ask, _) = api.output(view::AskDetail { ask: id.clone() }).await?;
             ask.selectors
                 .into_iter()
                 .map(|(selector, _)| selector)
-                .filter(|selector| !selector.is_delicate())
+                .filter(|selector| !selector.is_sensitive())
                 .collect()
         }
     };
@@ -196,7 +198,8 @@ async fn answer(
         mode,
         terms: request.terms.clone(),
     };
-    let loan = Loan::Asked(id.clone());
-    let granted = terms::lend(&api, loan, request.terms.clone(), &only, make_command).await?;
+    let loan = PlannedGrant::Asked(id.clone());
+    let granted =
+        terms::lend_under_terms(&api, loan, request.terms.clone(), &only, make_command).await?;
     Ok(granted.into())
 }

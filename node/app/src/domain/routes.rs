@@ -1,7 +1,7 @@
 //! Routes that check the domains that peers claim.
 
 use allod_api::{CheckDomain, Items, ListLostDomains, LostDomainJson, PeerJson, ShowPeer};
-use allod_protocol::peer::domain::{Due, Lost};
+use allod_protocol::peer::domain::{ListLostDomains as ListLostDomainsTask, NextCheck};
 
 use super::check;
 use crate::{
@@ -15,7 +15,7 @@ pub fn routes() -> Routes {
 
 /// Handles `GET /v1/domain/lost`.
 async fn lost_domains(api: Api, _: ListLostDomains) -> Reply<Items<LostDomainJson>> {
-    let lost = api.output(Lost).await?;
+    let lost = api.output(ListLostDomainsTask).await?;
     let items = lost.into_iter().map(|(peer, domain)| LostDomainJson {
         peer,
         domain: domain_json(domain),
@@ -25,8 +25,8 @@ async fn lost_domains(api: Api, _: ListLostDomains) -> Reply<Items<LostDomainJso
 
 /// Handles `POST /v1/peers/{name}/check`.
 async fn check_domain(api: Api, CheckDomain { name }: CheckDomain) -> Reply<PeerJson> {
-    if let Some(due) = api.output(Due(Some(name.clone()))).await? {
-        check::run(&api, due).await?;
+    if let Some(due) = api.output(NextCheck(Some(name.clone()))).await? {
+        check::check_claim(&api, due).await?;
     }
     peer(api, ShowPeer { name }).await
 }

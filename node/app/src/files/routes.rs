@@ -21,7 +21,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use super::store;
 use crate::server::{
     Api, Reply, Routes,
-    input::{Whole, path},
+    input::{BufferedBody, parse_path},
 };
 
 pub fn routes() -> Routes {
@@ -29,29 +29,33 @@ pub fn routes() -> Routes {
 }
 
 /// Handles `POST /v1/files`.
-async fn keep_answer_file(api: Api, file: Whole, request: UploadFile) -> Reply<StoredFileJson> {
+async fn keep_answer_file(
+    api: Api,
+    file: BufferedBody,
+    request: UploadFile,
+) -> Reply<StoredFileJson> {
     Ok(StoredFileJson {
-        record: store::put_answer(&api, &request.name, file.as_ref()).await?,
+        record: store::store_answer_file(&api, &request.name, file.as_ref()).await?,
     })
 }
 
 /// Handles `GET /v1/files/{id}`.
 async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -> Reply<Response> {
     if fingerprint.starts_with(gift::ID_PREFIX) {
-        return invoice_original(&api, &fingerprint).await;
+        return download_invoice_original(&api, &fingerprint).await;
     }
 
-    let file = store::find(&api, &fingerprint)
+    let file = store::find_file(&api, &fingerprint)
         .await?
         .ok_or(NodeRefusal::NoFile {})?;
-    let headers = headers(&file.name, file.size_bytes);
+    let headers = download_headers(&file.name, file.size_bytes);
 
     // After an error the connection breaks off, so the caller sees that something is missing.
-    let parts = stream::iter(0..file.parts()).then(move |number| {
+    let parts = stream::iter(0..file.part_count()).then(move |number| {
         let api = api.clone();
         let fingerprint = file.fingerprint.clone();
         async move {
-            let part = store::part(&api, &fingerprint, number).await;
+            let part = store::read_part(&api, &fingerprint, number).await;
             part.map(axum::body::Bytes::from_owner)
                 .map_err(|failure| std::io::Error::other(failure.id))
         }
@@ -60,10 +64,10 @@ async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -
 }
 
 /// The original of a shop's invoice, which came in the fields of its record.
-async fn invoice_original(api: &Api, id: &str) -> Reply<Response> {
+async fn download_invoice_original(api: &Api, id: &str) -> Reply<Response> {
     let record = format!("{INVOICE_KIND}/{id}");
     let fields = api
-        .output(command::Get::new(vec![path(&record)?], None))
+        .output(command::Get::new(vec![parse_path(&record)?], None))
         .await?;
     let value_of = |name| {
         fields
@@ -90,22 +94,22 @@ async fn invoice_original(api: &Api, id: &str) -> Reply<Response> {
     let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
     let extension = if paper::is_pdf(&bytes) { "pdf" } else { "xml" };
     let name = safe_name_for(&format!("{stem}.{extension}"), &bytes);
-    Ok((headers(&name, bytes.len() as u64), bytes).into_response())
+    Ok((download_headers(&name, bytes.len() as u64), bytes).into_response())
 }
 
 /// The headers of a download. A stranger wrote the file, so no browser may show it.
-fn headers(name: &str, size_bytes: u64) -> [(&'static str, String); 5] {
+fn download_headers(name: &str, size_bytes: u64) -> [(&'static str, String); 5] {
     [
         ("content-type", "application/octet-stream".to_owned()),
         ("content-length", size_bytes.to_string()),
-        ("content-disposition", disposition(name)),
+        ("content-disposition", content_disposition(name)),
         ("x-content-type-options", "nosniff".to_owned()),
         (FILE_NAME_HEADER, BASE64.encode(name.as_bytes())),
     ]
 }
 
 /// The header that has a browser save the file under this name (RFC 6266).
-fn disposition(name: &str) -> String {
+fn content_disposition(name: &str) -> String {
     const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'_').remove(b'-');
 
     let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "._-".contains(letter);

@@ -19,7 +19,7 @@ use allod_protocol::{
         path::Kind,
         value::{Scalar, Value},
     },
-    record::files::{self, File, ORIGINAL, PART_BYTES},
+    record::files::{self, FileInfo, ORIGINAL, PART_BYTES},
     step::command::{self, Input, Page, SetItem},
 };
 use data_encoding::HEXLOWER;
@@ -29,7 +29,7 @@ use zeroize::Zeroizing;
 
 use crate::server::{
     Api, Reply,
-    input::{field_path, read_kind},
+    input::{parse_field_path, parse_kind},
 };
 
 /// The heads or records that one step reads, in a few milliseconds.
@@ -71,7 +71,7 @@ pub fn fingerprint(bytes: &[u8]) -> String {
 
 /// Stores a file, unless it is there already. Write the record that names it before dropping the
 /// result.
-pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
+pub async fn store_file(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
     if bytes.len() > STORED_FILE_MAX_BYTES {
         return Err(NodeRefusal::FileTooLarge {
             mebibytes: STORED_FILE_MAX_BYTES as u64 >> 20,
@@ -79,12 +79,12 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
         .into());
     }
 
-    let file = File {
+    let file = FileInfo {
         fingerprint: fingerprint(bytes),
         name: safe_name_for(name, bytes),
         size_bytes: bytes.len() as u64,
     };
-    let cleanup = api.kept::<Cleanup>();
+    let cleanup = api.state::<Cleanup>();
     let protection = Arc::from(file.fingerprint.as_str());
     let mut protected = cleanup.protected.lock().await;
     protected.push(Arc::downgrade(&protection));
@@ -96,12 +96,12 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
         cleanup: Arc::clone(&cleanup),
     };
 
-    if find(api, &file.fingerprint).await?.is_none() {
+    if find_file(api, &file.fingerprint).await?.is_none() {
         let mut parts = bytes.chunks(PART_BYTES);
-        for number in 0..file.parts() {
+        for number in 0..file.part_count() {
             let file = file.clone();
             let part = Zeroizing::new(parts.next().unwrap_or_default().to_vec());
-            api.step(move |tx| Ok(files::write(tx, &file, number, &part)?))
+            api.step(move |tx| Ok(files::write_part(tx, &file, number, &part)?))
                 .await?;
         }
     }
@@ -109,8 +109,8 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
 }
 
 /// Stores a file of a company's answer with a record that names it, and returns that record.
-pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
-    let stored = put(api, name, bytes).await?;
+pub async fn store_answer_file(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
+    let stored = store_file(api, name, bytes).await?;
     let record = format!("{ANSWER_FILE_KIND}/{}", &stored.fingerprint[..32]);
 
     let fields = [
@@ -121,11 +121,11 @@ pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
 
     let mut items = Vec::new();
     for (field, value) in fields {
-        let path = field_path(&format!("{record}/{field}"))?;
+        let path = parse_field_path(&format!("{record}/{field}"))?;
         items.push(SetItem {
             path,
-            explicit: None,
-            schema: None,
+            explicit_type: None,
+            schema_type: None,
             input: Input::Typed(value),
         });
     }
@@ -139,49 +139,55 @@ pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
 }
 
 /// The name and the size of a stored file.
-pub async fn find(api: &Api, fingerprint: &str) -> Reply<Option<File>> {
+pub async fn find_file(api: &Api, fingerprint: &str) -> Reply<Option<FileInfo>> {
     let fingerprint = fingerprint.to_owned();
     api.step(move |tx| Ok(files::find(tx, &fingerprint)?)).await
 }
 
 /// Reads one part of a stored file. Parts are numbered from 0.
-pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Reply<Zeroizing<Vec<u8>>> {
+pub(super) async fn read_part(
+    api: &Api,
+    fingerprint: &str,
+    number: u32,
+) -> Reply<Zeroizing<Vec<u8>>> {
     let fingerprint = fingerprint.to_owned();
     let part = api
-        .step(move |tx| Ok(files::read(tx, &fingerprint, number)?))
+        .step(move |tx| Ok(files::read_part(tx, &fingerprint, number)?))
         .await?;
     Ok(part.ok_or(NodeRefusal::NoFile {})?)
 }
 
 /// The whole of a stored file.
-pub async fn read(api: &Api, fingerprint: &str) -> Reply<Vec<u8>> {
-    let file = find(api, fingerprint)
+pub async fn read_file(api: &Api, fingerprint: &str) -> Reply<Vec<u8>> {
+    let file = find_file(api, fingerprint)
         .await?
         .ok_or(NodeRefusal::NoFile {})?;
     let mut bytes = Vec::with_capacity(file.size_bytes as usize);
-    for number in 0..file.parts() {
-        bytes.extend_from_slice(&part(api, fingerprint, number).await?);
+    for number in 0..file.part_count() {
+        bytes.extend_from_slice(&read_part(api, fingerprint, number).await?);
     }
     Ok(bytes)
 }
 
 /// Whether a record names this file, even if it is not stored.
 pub async fn is_named(api: &Api, fingerprint: &str) -> Reply<bool> {
-    let unnamed = unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?;
+    let unnamed = filter_unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?;
     Ok(unnamed.is_empty())
 }
 
 /// Returns those of these fingerprints that no record names.
-async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Reply<BTreeSet<String>> {
+async fn filter_unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Reply<BTreeSet<String>> {
     for kind in FILE_NAMING_KINDS {
         let mut after = None;
         while !fingerprints.is_empty() {
-            let kind = read_kind(kind)?;
+            let kind = parse_kind(kind)?;
             let page = Page {
                 limit: READ_PER_STEP,
                 after,
             };
-            let named = api.step(move |tx| files::named(tx, &kind, &page)).await?;
+            let named = api
+                .step(move |tx| files::referenced_fingerprints(tx, &kind, &page))
+                .await?;
 
             for fingerprint in &named.items {
                 fingerprints.remove(fingerprint);
@@ -195,7 +201,7 @@ async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Reply<BTreeSe
 
 /// Removes the files that no record names and that no [`StoredFile`] protects.
 pub async fn remove_unnamed(api: &Api) -> Reply<()> {
-    let cleanup = api.kept::<Cleanup>();
+    let cleanup = api.state::<Cleanup>();
     let mut protected = cleanup.protected.lock().await;
     protected.retain(|protection| protection.strong_count() > 0);
 
@@ -207,7 +213,13 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
     loop {
         let after = stored.last().cloned();
         let page = api
-            .step(move |tx| Ok(files::stored(tx, after.as_deref(), READ_PER_STEP)?))
+            .step(move |tx| {
+                Ok(files::list_fingerprints(
+                    tx,
+                    after.as_deref(),
+                    READ_PER_STEP,
+                )?)
+            })
             .await?;
         if page.is_empty() {
             break;
@@ -216,7 +228,7 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
     }
 
     stored.retain(|fingerprint| spared.iter().all(|other| **other != **fingerprint));
-    for fingerprint in unnamed(api, stored.into_iter().collect()).await? {
+    for fingerprint in filter_unnamed(api, stored.into_iter().collect()).await? {
         api.step(move |tx| Ok(files::remove(tx, &fingerprint)?))
             .await?;
     }
@@ -224,7 +236,7 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
 }
 
 /// Removes the unnamed files at once, if a record of this kind may have named one.
-pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
+pub async fn clean_up_after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
     if kind.is_none_or(may_name_file) {
         remove_unnamed(api).await
     } else {
@@ -232,14 +244,14 @@ pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
     }
 }
 
-/// Wakes [`keep_tidy`] after the node was unlocked.
-pub fn wake(api: &Api) {
-    api.kept::<Cleanup>().wake.notify_one();
+/// Wakes [`clean_up_forever`] after the node was unlocked.
+pub fn wake_cleanup(api: &Api) {
+    api.state::<Cleanup>().wake.notify_one();
 }
 
 /// Removes unnamed files until the node stops.
-pub async fn keep_tidy(api: Api) {
-    let cleanup = api.kept::<Cleanup>();
+pub async fn clean_up_forever(api: Api) {
+    let cleanup = api.state::<Cleanup>();
     let cleaning = async {
         loop {
             match remove_unnamed(&api).await {

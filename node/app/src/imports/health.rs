@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{
-    Encoded, Format,
+    EncodedImport, Format,
     health::{self, KIND, Series},
 };
 use allod_platform::process::give_back_memory;
 use allod_protocol::{
     model::path::RecordPath,
-    operations::scan::{self, Scanned},
+    operations::scan::{self, ScannedRecord},
     step::tx::{StepResult, Tx},
 };
 use tokio::sync::{Mutex, OwnedMutexGuard};
@@ -32,13 +32,13 @@ struct MergeLock(Arc<Mutex<()>>);
 pub async fn merge(
     api: &Api,
     name: &str,
-    file: &mut Encoded,
+    file: &mut EncodedImport,
 ) -> Reply<Option<OwnedMutexGuard<()>>> {
     if file.format != Format::AppleHealth {
         return Ok(None);
     }
 
-    let guard = Arc::clone(&api.kept::<MergeLock>().0).lock_owned().await;
+    let guard = Arc::clone(&api.state::<MergeLock>().0).lock_owned().await;
     let stored = load_stored_series(api).await?;
 
     let imported = std::mem::take(&mut file.records);
@@ -46,7 +46,7 @@ pub async fn merge(
     let merged = blocking(move || {
         // The samples were held three times, and the store is about to need memory.
         let merged = health::merge(imported, stored).inspect(|_| give_back_memory());
-        merged.map_err(|why| Failure::stopped(why, &name))
+        merged.map_err(|why| Failure::from_stopped_reader(why, &name))
     });
     let (records, skipped) = merged.await?;
 
@@ -59,39 +59,43 @@ pub async fn merge(
 async fn load_stored_series(api: &Api) -> Reply<Vec<Series>> {
     let paths = with_index(api, |index| {
         let mut paths = Vec::new();
-        index.each(KIND, &mut |row| {
+        index.for_each_row(KIND, &mut |row| {
             paths.extend(format!("{KIND}/{}", row.id).parse::<RecordPath>())
         });
         paths
     });
 
-    let mut loader = Load {
-        left: paths.await?,
+    let mut loader = SeriesLoader {
+        remaining: paths.await?,
         stored: Vec::new(),
     };
-    while !loader.left.is_empty() {
-        loader = api.step(|tx| loader.next_step(tx)).await?;
+    while !loader.remaining.is_empty() {
+        loader = api.step(|tx| loader.load_batch(tx)).await?;
     }
     Ok(loader.stored)
 }
 
 /// Reads some of the stored records with their samples, which the index does not hold.
-struct Load {
-    left: Vec<RecordPath>,
+struct SeriesLoader {
+    remaining: Vec<RecordPath>,
     stored: Vec<Series>,
 }
 
-impl Load {
-    fn next_step(mut self, tx: &mut Tx<'_>) -> StepResult<Self> {
-        let start = self.left.len().saturating_sub(LOADED_PER_STEP);
-        let loaded = scan::these(tx, &self.left[start..], &mut |record: &Scanned<'_>| {
-            let value_of = |name: &str| {
-                let field = record.fields.iter().find(|field| field.name == name)?;
-                Some(&*field.value)
-            };
-            self.stored.extend(Series::of_record(record.id, value_of));
-        })?;
-        self.left.drain(start..start + loaded);
+impl SeriesLoader {
+    fn load_batch(mut self, tx: &mut Tx<'_>) -> StepResult<Self> {
+        let start = self.remaining.len().saturating_sub(LOADED_PER_STEP);
+        let loaded = scan::visit_records(
+            tx,
+            &self.remaining[start..],
+            &mut |record: &ScannedRecord<'_>| {
+                let value_of = |name: &str| {
+                    let field = record.fields.iter().find(|field| field.name == name)?;
+                    Some(&*field.value)
+                };
+                self.stored.extend(Series::from_record(record.id, value_of));
+            },
+        )?;
+        self.remaining.drain(start..start + loaded);
         Ok(self)
     }
 }

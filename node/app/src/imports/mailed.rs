@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
-use crate::server::{Api, Reply, rows::Row};
+use crate::server::{Api, Reply, rows::SingletonRow};
 
 /// The label of an import that holds bills from mails.
 pub const BILLS: &str = "bills";
@@ -17,17 +17,17 @@ pub const COMPANIES: &str = "companies";
 
 /// The whole id of each such import, with [`BILLS`] or [`COMPANIES`].
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Mailed(pub BTreeMap<String, String>);
+pub struct MailImports(pub BTreeMap<String, String>);
 
-impl Coded for Mailed {}
+impl Coded for MailImports {}
 
-impl Row for Mailed {
+impl SingletonRow for MailImports {
     const NAME: &'static str = "imports.mailed";
 }
 
 /// Labels an import with [`BILLS`] or [`COMPANIES`], if there is an import.
-pub async fn note(api: &Api, import: Option<String>, what: &'static str) -> Reply<()> {
-    api.change_row(move |mailed: &mut Mailed| {
+pub async fn record_import(api: &Api, import: Option<String>, what: &'static str) -> Reply<()> {
+    api.change_row(move |mailed: &mut MailImports| {
         if let Some(id) = import {
             mailed.0.insert(id, what.to_owned());
         }

@@ -5,11 +5,11 @@
 //! again.
 
 mod contradictions;
-mod me;
 pub mod number;
 mod originals;
-mod tables;
-mod unknown;
+mod own_card;
+mod table_maps;
+mod unknown_customers;
 mod writing;
 
 use std::collections::BTreeSet;
@@ -29,29 +29,31 @@ use allod_formats::{
         TableMaps,
     },
 };
-use allod_messages::{Lang, failure::facts};
+use allod_messages::{Lang, failure::facts_json};
 use allod_protocol::{
     model::{
         id::ImportId,
         path::{FieldName, Kind, Selector},
         refusal::Refusal,
     },
-    operations::import::Imports,
+    operations::import::ListImports as ListImportsTask,
     sharing::summary::Summary,
     step::command::{self, Consent, FieldView, GrantState, Mode},
 };
 
-use self::writing::hold_back;
-pub use self::{contradictions::contradiction, originals::is_no_bill, writing::Writing};
-use super::{health, mailed::Mailed};
+use self::writing::append_held_back;
+pub use self::{
+    contradictions::find_contradiction, originals::is_other_paper, writing::ImportWriter,
+};
+use super::{health, mailed::MailImports};
 use crate::{
     books,
-    peers::loans,
+    peers::load_given_grants,
     records::{labels, routes::remove_traces},
     server::{
         Api, Reply, Routes, bad_parameter,
-        input::{Whole, path, read_kind},
-        page,
+        input::{BufferedBody, parse_kind, parse_path},
+        parse_page,
     },
 };
 
@@ -70,18 +72,18 @@ pub fn routes() -> Routes {
 
 fn skipped_json(skipped: Skipped) -> SkippedJson {
     let (position, why) =
-        allod_messages::skipped(Lang::English, skipped.id(), &skipped.facts().into());
+        allod_messages::describe_skipped(Lang::English, skipped.id(), &skipped.facts().into());
     SkippedJson {
         r#where: position,
         why,
         id: skipped.id().into(),
-        facts: facts(&skipped.facts()),
+        facts: facts_json(&skipped.facts()),
         file: None,
     }
 }
 
 /// Handles `POST /v1/import`.
-async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<ImportedJson> {
+async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply<ImportedJson> {
     let ImportFile {
         from,
         about,
@@ -97,22 +99,22 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         None => file_name,
     };
     let format = request.format.as_deref().map(parse_format).transpose()?;
-    let kind = request.kind.as_deref().map(read_kind).transpose()?;
-    let import = request.import.map(whole_id).transpose()?;
+    let kind = request.kind.as_deref().map(parse_kind).transpose()?;
+    let import = request.import.map(parse_import_id).transpose()?;
     let map = request.map.as_deref().map(TableMap::parse).transpose();
     let map = map.map_err(|why| NodeRefusal::ImportBadMap { why })?;
     if about.is_some() && number.is_some() {
         return Err(bad_parameter("number", "does not go with about"));
     }
 
-    let writer = Writing {
+    let writer = ImportWriter {
         name: name.clone(),
         import,
         dry_run,
-        yes,
+        may_change_lent: yes,
     };
     if from.is_none() && export::is_original(&name) {
-        return writer.return_original(&api, file.as_ref()).await;
+        return writer.restore_original(&api, file.as_ref()).await;
     }
 
     let wants_reserved = has_own_card || kind.as_ref().is_some_and(Kind::is_reserved);
@@ -135,27 +137,27 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         notes,
         shape,
     } = parsed;
-    let original = if format.is_paper() { original } else { None };
+    let original = if format.is_document() { original } else { None };
     let table = match notes.table {
         Some(table) if request.ask => return Err(ImportError::Unsure(Box::new(table)).into()),
         table => table,
     };
 
     let kinds = records.kinds();
-    let other_papers = originals::is_no_bill(format, &records).then_some(1);
+    let other_papers = originals::is_other_paper(format, &records).then_some(1);
     if from.is_some() {
         reject_foreign_export(format, &kinds)?;
-        if !yes && would_leave(&api, &kinds).await? {
+        if !yes && would_disclose(&api, &kinds).await? {
             return Err(NodeRefusal::ImportWouldLeave {}.into());
         }
     }
-    skipped.extend(leave_out_kinds(&mut records, &kinds, wants_reserved));
+    skipped.extend(drop_forbidden_kinds(&mut records, &kinds, wants_reserved));
     if !has_own_card {
         strip_origins(&mut records);
     }
 
     if request.ask_number
-        && let Some(columns) = number::columns(format, &records, &notes.columns)
+        && let Some(columns) = number::list_columns(format, &records, &notes.columns)
     {
         return Ok(ImportedJson {
             format: format.as_str().to_owned(),
@@ -163,9 +165,9 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
             ..ImportedJson::default()
         });
     }
-    skipped.extend(unknown::leave_out(&api, &mut records).await?);
+    skipped.extend(unknown_customers::drop_rows(&api, &mut records).await?);
     let numbered = match number {
-        Some(column) => Some(number::link(&api, &column, &mut records).await?),
+        Some(column) => Some(number::link_to_customers(&api, &column, &mut records).await?),
         None => None,
     };
 
@@ -193,7 +195,7 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
 
     if !dry_run {
         if let (Some(table), Some(shape)) = (&table, shape) {
-            tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
+            table_maps::remember(&api, shape, table, has_map, imported.import.clone()).await?;
         }
         if let Some(kind) = kinds.first() {
             remember_column_titles(&api, kind, notes.columns).await?;
@@ -228,7 +230,11 @@ struct ReadOptions {
 }
 
 /// Parses a file in a child process, with the maps of tables that this home remembers.
-async fn read_in_sandbox(api: &Api, file: Whole, options: ReadOptions) -> Reply<import::Encoded> {
+async fn read_in_sandbox(
+    api: &Api,
+    file: BufferedBody,
+    options: ReadOptions,
+) -> Reply<import::EncodedImport> {
     let home = api.home().to_owned();
     blocking(move || {
         let maps = TableMaps::load(&home);
@@ -236,7 +242,7 @@ async fn read_in_sandbox(api: &Api, file: Whole, options: ReadOptions) -> Reply<
             map: options.map.as_ref(),
             maps: Some(&maps),
             about: options.about.as_deref(),
-            ..Hints::of(&options.name, options.format, options.kind.as_ref())
+            ..Hints::new(&options.name, options.format, options.kind.as_ref())
         };
         Ok(import::confined::read(file, hints)?)
     })
@@ -258,8 +264,8 @@ async fn take_own_card(
     format: Format,
     records: &mut Records,
 ) -> Reply<Option<command::ImportItem>> {
-    let known_details = own_details(api).await?;
-    match me::own_card(format, records, &known_details) {
+    let known_details = load_own_details(api).await?;
+    match own_card::find_own_card(format, records, &known_details) {
         Ok(index) => Ok(Some(records.remove(index))),
         // The export of a home without own details still has its corrections, letters and rules.
         Err(failure) if format == Format::Allod && failure.id == "node-no-own-card" => Ok(None),
@@ -274,12 +280,12 @@ async fn reject_contradictions(
     records: &Records,
     table: Option<&import::Understood>,
 ) -> Reply<()> {
-    let Some(refusal) = contradiction(api, format, records).await? else {
+    let Some(refusal) = find_contradiction(api, format, records).await? else {
         return Ok(());
     };
 
     // Readings that contradict those of electricity are most likely those of gas.
-    match table.and_then(import::Understood::doubting_the_supply) {
+    match table.and_then(import::Understood::with_supply_unsure) {
         Some(question) => Err(ImportError::Unsure(Box::new(question)).into()),
         None => Err(refusal.into()),
     }
@@ -316,7 +322,7 @@ pub fn strip_origins(records: &mut Records) {
 
 /// Drops computed records, and those of reserved kinds unless they are wanted. Any file may be a
 /// stranger's renamed export, made to change a rule or the address to which a letter goes.
-fn leave_out_kinds(
+fn drop_forbidden_kinds(
     records: &mut Records,
     kinds: &BTreeSet<Kind>,
     wants_reserved: bool,
@@ -353,8 +359,8 @@ fn leave_out_kinds(
 
 /// Whether importing records of these kinds could disclose something. The engine holds back changes
 /// to lent values, but allows new values in a lent column, and changes under a suspended grant.
-pub async fn would_leave(api: &Api, kinds: &BTreeSet<Kind>) -> Reply<bool> {
-    let grants = loans(api, None).await?;
+pub async fn would_disclose(api: &Api, kinds: &BTreeSet<Kind>) -> Reply<bool> {
+    let grants = load_given_grants(api, None).await?;
     Ok(grants.iter().any(|grant| discloses_imports(grant, kinds)))
 }
 
@@ -364,10 +370,9 @@ fn discloses_imports(grant: &command::GrantView, kinds: &BTreeSet<Kind>) -> bool
         return false;
     }
 
-    let mut lent = grant
-        .selectors
-        .iter()
-        .filter(|selector| kinds.contains(selector.kind()) && !grant.taken_back.contains(selector));
+    let mut lent = grant.selectors.iter().filter(|selector| {
+        kinds.contains(selector.kind()) && !grant.revoked_selectors.contains(selector)
+    });
     match grant.state {
         GrantState::Active => lent.any(|selector| !matches!(selector, Selector::Field(_))),
         GrantState::Suspended => lent.next().is_some(),
@@ -376,16 +381,16 @@ fn discloses_imports(grant: &command::GrantView, kinds: &BTreeSet<Kind>) -> bool
 }
 
 /// Parses the whole id of an import. A beginning of it is refused.
-pub fn whole_id(text: String) -> Reply<ImportId> {
-    match ImportId::beginning(&text).and_then(|bytes| bytes.try_into().ok()) {
+pub fn parse_import_id(text: String) -> Reply<ImportId> {
+    match ImportId::parse_prefix(&text).and_then(|bytes| bytes.try_into().ok()) {
         Some(bytes) => Ok(ImportId::from_bytes(bytes)),
         None => Err(Failure::from(Refusal::NoSuchImport { id: text })),
     }
 }
 
 /// Returns the fields of `contact/me`, or none if it does not exist yet.
-async fn own_details(api: &Api) -> Reply<Vec<FieldView>> {
-    let get = command::Get::new(vec![path("contact/me")?], None);
+async fn load_own_details(api: &Api) -> Reply<Vec<FieldView>> {
+    let get = command::Get::new(vec![parse_path("contact/me")?], None);
     match api.output(get).await {
         Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
         fields => fields,
@@ -395,12 +400,12 @@ async fn own_details(api: &Api) -> Reply<Vec<FieldView>> {
 /// Handles `GET /v1/imports`.
 async fn imports(api: Api, request: ListImports) -> Reply<Items<ImportJson>> {
     let mut listing: Items<ImportJson> = api
-        .answer(Imports {
-            page: page(request.limit, request.after)?,
+        .answer(ListImportsTask {
+            page: parse_page(request.limit, request.after)?,
         })
         .await?;
 
-    let Mailed(mut mailed) = api.row().await?;
+    let MailImports(mut mailed) = api.load_row().await?;
     for import in &mut listing.items {
         import.from_mailbox = mailed.remove(&import.import);
     }
@@ -414,11 +419,11 @@ async fn undo(api: Api, request: UndoImport) -> Reply<UndoneJson> {
     } else {
         Consent::Missing
     };
-    undo_all(&api, request.id, consent).await
+    undo_import(&api, request.id, consent).await
 }
 
 /// Undoes an import a page at a time, and then removes what only its records needed.
-pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJson> {
+pub async fn undo_import(api: &Api, id: String, consent: Consent) -> Reply<UndoneJson> {
     let mut total = api
         .output(command::UndoImport {
             import: id,
@@ -441,7 +446,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
         total.restored += page.restored;
         total.kept += page.kept;
 
-        hold_back(
+        append_held_back(
             &mut total.held_back,
             &mut total.held_back_more,
             page.held_back,
@@ -453,8 +458,8 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
 
     remove_traces(api, None).await?;
     // The removed values leave memory now, and not only at the next search.
-    books::forget(api).await;
-    tables::forget(api, import).await?;
+    books::wipe(api).await;
+    table_maps::forget(api, import).await?;
     Ok(total.into())
 }
 

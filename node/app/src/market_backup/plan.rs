@@ -13,7 +13,7 @@ use allod_protocol::{
 use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
-use super::snapshot::Marks;
+use super::snapshot::ChangeMarks;
 use crate::server::{Api, Reply};
 
 const ROW: &str = "market-backup/plan";
@@ -21,16 +21,16 @@ const FORMER_ROW: &str = "market-backup";
 
 /// The markets that the person chose, and what each market may have.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Plan {
+pub(super) struct BackupPlan {
     /// It is empty while backups are off.
     pub(super) chosen: Vec<MarketUrl>,
     /// When she last chose, on this device.
     pub(super) since: Timestamp,
-    /// One at a market that is no longer among the [`Plan::targets`] is still to be deleted.
+    /// One at a market that is no longer among the [`BackupPlan::targets`] is still to be deleted.
     pub(super) replicas: Vec<Replica>,
 }
 
-impl Coded for Plan {}
+impl Coded for BackupPlan {}
 
 /// The backup at one market.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -40,19 +40,19 @@ pub(super) struct Replica {
     /// higher one at the market is another device's.
     pub(super) version: Version,
     /// The last upload that the market confirmed.
-    pub(super) stored: Option<Stored>,
+    pub(super) stored: Option<ConfirmedUpload>,
     /// The marks of a home that was too large.
-    pub(super) too_large: Option<Marks>,
+    pub(super) too_large: Option<ChangeMarks>,
     /// Its first upload got no answer, so an earlier backup there is not ours to delete.
     pub(super) is_tentative: bool,
 }
 
 /// An upload that a market has confirmed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Stored {
+pub(super) struct ConfirmedUpload {
     pub(super) version: Version,
     pub(super) at: Timestamp,
-    pub(super) marks: Marks,
+    pub(super) marks: ChangeMarks,
     /// The peers of whom something was left out.
     pub(super) shortened: Vec<String>,
 }
@@ -107,7 +107,7 @@ impl From<BackupVersion> for Version {
     }
 }
 
-impl Plan {
+impl BackupPlan {
     /// Loads the plan, or converts the row of an earlier release.
     pub(super) async fn load(api: &Api) -> Reply<Self> {
         api.step(|tx| {
@@ -121,7 +121,7 @@ impl Plan {
     }
 
     pub(super) async fn save(&self, api: &Api) -> Reply<()> {
-        api.output(Save(self.clone())).await
+        api.output(SavePlan(self.clone())).await
     }
 
     /// The markets that should have a backup: those that the person chose for it, and then all her
@@ -154,7 +154,7 @@ impl Plan {
     }
 
     /// The backup at a market, which is added if it is new.
-    pub(super) fn replica(&mut self, market: &MarketUrl) -> &mut Replica {
+    pub(super) fn replica_or_insert(&mut self, market: &MarketUrl) -> &mut Replica {
         let known = self
             .replicas
             .iter()
@@ -178,7 +178,7 @@ impl Plan {
     pub(super) fn take_over(&mut self, markets: &[MarketUrl], now: Timestamp) {
         self.since = now;
         for market in markets {
-            let replica = self.replica(market);
+            let replica = self.replica_or_insert(market);
             replica.version = replica.version.max(Version::first(now));
             replica.is_tentative = false;
         }
@@ -186,9 +186,9 @@ impl Plan {
 }
 
 #[derive(Debug)]
-struct Save(Plan);
+struct SavePlan(BackupPlan);
 
-impl Task for Save {
+impl Task for SavePlan {
     type Output = ();
     // A revocation on a full disk must reach the backup too.
     const MAY_USE_RESERVE: bool = true;
@@ -211,7 +211,7 @@ struct FormerChoice {
 
 impl Coded for FormerChoice {}
 
-impl From<FormerChoice> for Plan {
+impl From<FormerChoice> for BackupPlan {
     /// Of two such devices, the one that stored a backup last counts as the newer.
     fn from(former: FormerChoice) -> Self {
         let at = former.stored.map(|(at, _)| at);
@@ -222,15 +222,15 @@ impl From<FormerChoice> for Plan {
             replicas: Vec::new(),
         };
         for market in &former.deleting {
-            plan.replica(market);
+            plan.replica_or_insert(market);
         }
 
         if let Some(market) = &former.market {
             let version = Version::first(since);
-            plan.replica(market).stored = at.map(|at| Stored {
+            plan.replica_or_insert(market).stored = at.map(|at| ConfirmedUpload {
                 version,
                 at,
-                marks: Marks::default(),
+                marks: ChangeMarks::default(),
                 shortened: Vec::new(),
             });
         }
@@ -273,7 +273,7 @@ mod tests {
         )
         .encode();
 
-        let plan = Plan::from(FormerChoice::decode(&written).unwrap());
+        let plan = BackupPlan::from(FormerChoice::decode(&written).unwrap());
         assert_eq!(plan.find(&kept).unwrap().stored.as_ref().unwrap().at, at);
         assert_eq!(plan.leftovers(&plan.targets(&[]))[0].market, left);
         assert_eq!(plan.chosen, [kept]);

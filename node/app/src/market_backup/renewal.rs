@@ -7,7 +7,7 @@ use std::{collections::HashMap, sync::Mutex, time::Duration};
 
 use allod_core::{
     market::{
-        client::{Client, MarketError},
+        client::{MarketClient, MarketError},
         json::{BACKUP_MAX_BYTES, BACKUP_ROOM_LIMITS, BackupVersion, ProblemCode},
     },
     system::locked,
@@ -17,12 +17,12 @@ use allod_protocol::{
         market::{BoxSecret, MarketAccess, MarketUrl, NamedBy},
         time::Timestamp,
     },
-    peer::markets::Markets,
+    peer::markets::ManageMarkets,
 };
 
 use super::{
-    plan::{Plan, Replica, Stored, Version},
-    snapshot::{self, Marks},
+    plan::{BackupPlan, ConfirmedUpload, Replica, Version},
+    snapshot::{self, ChangeMarks},
 };
 use crate::server::{Api, Reply};
 
@@ -43,51 +43,56 @@ const SHORTENINGS_MAX: usize = 4;
 
 /// What a market last showed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Finding {
+pub(super) enum RemoteState {
     /// It has our last upload.
     Ours,
     /// It has none, or an older one.
-    Lacking,
+    Missing,
     /// It has a newer one from another device.
     Newer,
     Failing,
     /// It is one of her markets, and its program keeps no backups.
-    KeepsNone,
+    Unsupported,
 }
 
 /// What the routes share with the task. It is in memory alone, so each start knows nothing until a
 /// market has answered.
 #[derive(Default)]
-pub(super) struct Work {
+pub(super) struct RenewalState {
     /// Held during each change of the plan and each call to a market.
-    pub(super) turn: tokio::sync::Mutex<()>,
-    findings: Mutex<HashMap<MarketUrl, (Finding, Timestamp)>>,
+    pub(super) lock: tokio::sync::Mutex<()>,
+    remote_states: Mutex<HashMap<MarketUrl, (RemoteState, Timestamp)>>,
     paced_until: Mutex<Timestamp>,
 }
 
-impl Work {
-    pub(super) fn finding(&self, market: &MarketUrl) -> Option<Finding> {
-        locked(&self.findings)
+impl RenewalState {
+    pub(super) fn remote_state(&self, market: &MarketUrl) -> Option<RemoteState> {
+        locked(&self.remote_states)
             .get(market)
             .map(|(finding, _)| *finding)
     }
 
-    pub(super) fn note(&self, market: &MarketUrl, finding: Finding, now: Timestamp) {
-        locked(&self.findings).insert(market.clone(), (finding, now));
+    pub(super) fn set_remote_state(
+        &self,
+        market: &MarketUrl,
+        finding: RemoteState,
+        now: Timestamp,
+    ) {
+        locked(&self.remote_states).insert(market.clone(), (finding, now));
     }
 
-    pub(super) fn forget_findings(&self) {
-        locked(&self.findings).clear();
+    pub(super) fn clear_remote_states(&self) {
+        locked(&self.remote_states).clear();
     }
 
     /// The time until changes that are not hers may be uploaded again.
-    pub(super) fn paced_for(&self, now: Timestamp) -> Duration {
+    pub(super) fn throttled_for(&self, now: Timestamp) -> Duration {
         locked(&self.paced_until).since(now)
     }
 
     /// What a market last showed, unless it is time to ask it again.
-    fn recent_finding(&self, market: &MarketUrl, now: Timestamp) -> Option<Finding> {
-        let (finding, at) = *locked(&self.findings).get(market)?;
+    fn recent_remote_state(&self, market: &MarketUrl, now: Timestamp) -> Option<RemoteState> {
+        let (finding, at) = *locked(&self.remote_states).get(market)?;
         if at <= now && now.since(at) < CHECKED_EVERY {
             Some(finding)
         } else {
@@ -96,7 +101,7 @@ impl Work {
     }
 
     /// Delays further uploads of others' changes, in proportion to the size of this one.
-    fn pace(&self, size_bytes: usize, now: Timestamp) {
+    fn throttle(&self, size_bytes: usize, now: Timestamp) {
         let mut until = locked(&self.paced_until);
         let from = (*until).clamp(now.before(PACE_SAVED_UP), now);
         *until = from
@@ -105,14 +110,14 @@ impl Work {
 }
 
 /// The place of the person's backup at one market.
-pub(super) struct Place {
-    pub(super) client: Client,
+pub(super) struct BackupSlot {
+    pub(super) client: MarketClient,
     secret: BoxSecret,
 }
 
-impl Place {
-    pub(super) async fn at(api: &Api, market: &MarketUrl) -> Reply<Self> {
-        let own_markets = api.output(Markets::List).await?;
+impl BackupSlot {
+    pub(super) async fn open(api: &Api, market: &MarketUrl) -> Reply<Self> {
+        let own_markets = api.output(ManageMarkets::List).await?;
         let own_market = own_markets.into_iter().find(|own| own.url == *market);
         let named_by = NamedBy::Us {
             proxy: own_market.and_then(|own| own.proxy),
@@ -124,16 +129,16 @@ impl Place {
 
         let url = market.clone();
         let secret = api
-            .step(move |tx| Ok(BoxSecret::of_backup(&tx.snapshot().1.backup_key(), &url)))
+            .step(move |tx| Ok(BoxSecret::for_backup(&tx.snapshot().1.backup_key(), &url)))
             .await?;
         Ok(Self { client, secret })
     }
 
-    pub(super) async fn version(&self) -> Reply<Version> {
-        let version = self.client.backup_version(&self.secret).await;
+    pub(super) async fn fetch_version(&self) -> Reply<Version> {
+        let version = self.client.fetch_backup_version(&self.secret).await;
         version
             .map(Version::from)
-            .map_err(|error| error.at(self.client.url()))
+            .map_err(|error| error.to_failure(self.client.url()))
     }
 
     async fn delete(&self, expected: Version) -> Reply<()> {
@@ -147,41 +152,42 @@ impl Place {
                 code: ProblemCode::NotFound,
                 ..
             }) => Ok(()),
-            deleted => deleted.map_err(|error| error.at(self.client.url())),
+            deleted => deleted.map_err(|error| error.to_failure(self.client.url())),
         }
     }
 }
 
 /// Brings the backup at one market up to date, as far as that is due, and notes what the market
 /// showed.
-pub(super) async fn renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
+pub(super) async fn renew(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Reply<()> {
     let outcome = check_and_renew(api, plan, market).await;
     if outcome.is_err() {
-        api.kept::<Work>().note(market, Finding::Failing, api.now());
+        api.state::<RenewalState>()
+            .set_remote_state(market, RemoteState::Failing, api.now());
     }
     outcome
 }
 
-async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
-    let work = api.kept::<Work>();
-    let marks = Marks::of(api).await?;
-    let replica = plan.replica(market).clone();
+async fn check_and_renew(api: &Api, plan: &mut BackupPlan, market: &MarketUrl) -> Reply<()> {
+    let work = api.state::<RenewalState>();
+    let marks = ChangeMarks::load(api).await?;
+    let replica = plan.replica_or_insert(market).clone();
     let is_too_large = replica
         .too_large
-        .is_some_and(|known| !known.differ_by_her(marks));
-    let is_due = !is_too_large && is_due(&replica, marks, &work, api.now());
+        .is_some_and(|known| !known.differ_by_own_change(marks));
+    let is_due = !is_too_large && is_renewal_due(&replica, marks, &work, api.now());
 
-    match work.recent_finding(market, api.now()) {
-        Some(Finding::Newer | Finding::KeepsNone) => return Ok(()),
-        Some(Finding::Ours) if !is_due => return Ok(()),
-        Some(Finding::Lacking) if is_too_large => return Ok(()),
+    match work.recent_remote_state(market, api.now()) {
+        Some(RemoteState::Newer | RemoteState::Unsupported) => return Ok(()),
+        Some(RemoteState::Ours) if !is_due => return Ok(()),
+        Some(RemoteState::Missing) if is_too_large => return Ok(()),
         _ => {}
     }
 
-    let slot = Place::at(api, market).await?;
-    let remote_version = slot.version().await?;
+    let slot = BackupSlot::open(api, market).await?;
+    let remote_version = slot.fetch_version().await?;
     if remote_version > replica.version {
-        work.note(market, Finding::Newer, api.now());
+        work.set_remote_state(market, RemoteState::Newer, api.now());
         return Ok(());
     }
 
@@ -192,14 +198,14 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
     let needs_upload = !is_too_large && (is_due || !has_our_upload);
 
     // A market that took nothing last time has not recovered just because it answers.
-    let is_still_failing = needs_upload && work.finding(market) == Some(Finding::Failing);
+    let is_still_failing = needs_upload && work.remote_state(market) == Some(RemoteState::Failing);
     if !is_still_failing {
         let remote_state = if has_our_upload {
-            Finding::Ours
+            RemoteState::Ours
         } else {
-            Finding::Lacking
+            RemoteState::Missing
         };
-        work.note(market, remote_state, api.now());
+        work.set_remote_state(market, remote_state, api.now());
     }
 
     if !is_too_large {
@@ -218,21 +224,26 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
         .is_some_and(|stored| stored.marks.removals != marks.removals)
     {
         slot.delete(remote_version).await?;
-        plan.replica(market).stored = None;
+        plan.replica_or_insert(market).stored = None;
         plan.save(api).await?;
-        work.note(market, Finding::Lacking, api.now());
+        work.set_remote_state(market, RemoteState::Missing, api.now());
     }
     Ok(())
 }
 
 /// Whether a new backup should be uploaded. The person's own changes never wait for the throttle.
-fn is_due(replica: &Replica, marks: Marks, work: &Work, now: Timestamp) -> bool {
+fn is_renewal_due(
+    replica: &Replica,
+    marks: ChangeMarks,
+    work: &RenewalState,
+    now: Timestamp,
+) -> bool {
     let Some(stored) = &replica.stored else {
         return true;
     };
-    let has_unthrottled_change = stored.marks != marks && work.paced_for(now).is_zero();
+    let has_unthrottled_change = stored.marks != marks && work.throttled_for(now).is_zero();
     replica.too_large.is_some()
-        || stored.marks.differ_by_her(marks)
+        || stored.marks.differ_by_own_change(marks)
         || now.since(stored.at) >= RENEWED_AFTER
         || has_unthrottled_change
 }
@@ -250,19 +261,19 @@ enum Upload {
 /// has no room. `marks` that are older than the backup only cause one renewal too many.
 async fn upload(
     api: &Api,
-    plan: &mut Plan,
-    slot: &Place,
+    plan: &mut BackupPlan,
+    slot: &BackupSlot,
     expected: Version,
-    marks: Marks,
+    marks: ChangeMarks,
 ) -> Reply<Upload> {
-    let work = api.kept::<Work>();
+    let work = api.state::<RenewalState>();
     let market = slot.client.url();
-    let replica = plan.replica(market);
+    let replica = plan.replica_or_insert(market);
     let version = replica.version.next();
     let is_own_change = replica
         .stored
         .as_ref()
-        .is_none_or(|stored| stored.marks.differ_by_her(marks));
+        .is_none_or(|stored| stored.marks.differ_by_own_change(marks));
     replica.version = version;
     replica.is_tentative = false;
     plan.save(api).await?;
@@ -271,7 +282,7 @@ async fn upload(
     let mut max_bytes = BACKUP_MAX_BYTES;
     let mut capacity_error = None;
     for _ in 0..=SHORTENINGS_MAX {
-        let Some(backup) = snapshot::within(api, max_bytes).await? else {
+        let Some(backup) = snapshot::make_within(api, max_bytes).await? else {
             break;
         };
 
@@ -282,8 +293,8 @@ async fn upload(
             .await;
         match sent {
             Ok(()) => {
-                let replica = plan.replica(market);
-                replica.stored = Some(Stored {
+                let replica = plan.replica_or_insert(market);
+                replica.stored = Some(ConfirmedUpload {
                     version,
                     at,
                     marks,
@@ -291,9 +302,9 @@ async fn upload(
                 });
                 replica.too_large = None;
                 plan.save(api).await?;
-                work.note(market, Finding::Ours, api.now());
+                work.set_remote_state(market, RemoteState::Ours, api.now());
                 if !is_own_change {
-                    work.pace(size_bytes.max(backup.read_bytes), api.now());
+                    work.throttle(size_bytes.max(backup.read_bytes), api.now());
                 }
                 return Ok(Upload::Finished);
             }
@@ -301,7 +312,7 @@ async fn upload(
                 code: ProblemCode::NotFound,
                 ..
             }) if !plan.chosen.contains(market) => {
-                work.note(market, Finding::KeepsNone, api.now());
+                work.set_remote_state(market, RemoteState::Unsupported, api.now());
                 return Ok(Upload::Finished);
             }
             // A proxy in front of the market may take less than the market would.
@@ -309,24 +320,24 @@ async fn upload(
                 code: ProblemCode::TooLarge,
                 ..
             }) => {}
-            Err(error) if lacks_room(&error) => capacity_error = Some(error),
-            Err(error) => return Err(error.at(market)),
+            Err(error) if is_out_of_capacity(&error) => capacity_error = Some(error),
+            Err(error) => return Err(error.to_failure(market)),
         }
         max_bytes = size_bytes - 1;
     }
     if let Some(error) = capacity_error {
-        return Err(error.at(market));
+        return Err(error.to_failure(market));
     }
 
-    plan.replica(market).too_large = Some(marks);
+    plan.replica_or_insert(market).too_large = Some(marks);
     plan.save(api).await?;
-    if work.finding(market) == Some(Finding::Failing) {
-        work.note(market, Finding::Lacking, api.now());
+    if work.remote_state(market) == Some(RemoteState::Failing) {
+        work.set_remote_state(market, RemoteState::Missing, api.now());
     }
     Ok(Upload::TooLarge)
 }
 
-fn lacks_room(error: &MarketError) -> bool {
+fn is_out_of_capacity(error: &MarketError) -> bool {
     match error {
         MarketError::Refused {
             limit: Some(name), ..
@@ -338,12 +349,12 @@ fn lacks_room(error: &MarketError) -> bool {
 /// Deletes our backups at the markets that are not among `targets`. Another device's backup stays.
 pub(super) async fn delete_leftovers(
     api: &Api,
-    plan: &mut Plan,
+    plan: &mut BackupPlan,
     targets: &[MarketUrl],
 ) -> Reply<()> {
     let mut outcome = Ok(());
     for replica in plan.leftovers(targets) {
-        match delete(api, &replica).await {
+        match delete_replica(api, &replica).await {
             Ok(()) => {
                 plan.replicas.retain(|other| other.market != replica.market);
                 plan.save(api).await?;
@@ -355,9 +366,9 @@ pub(super) async fn delete_leftovers(
 }
 
 /// Deletes the backup at one market, unless it is another device's.
-async fn delete(api: &Api, replica: &Replica) -> Reply<()> {
-    let slot = Place::at(api, &replica.market).await?;
-    let remote_version = slot.version().await?;
+async fn delete_replica(api: &Api, replica: &Replica) -> Reply<()> {
+    let slot = BackupSlot::open(api, &replica.market).await?;
+    let remote_version = slot.fetch_version().await?;
 
     let is_newer = remote_version > replica.version;
     let is_earlier = remote_version.era < replica.version.era
@@ -374,13 +385,13 @@ mod tests {
 
     #[test]
     fn changes_that_are_not_hers_use_a_third_of_what_a_market_allows_in_a_day() {
-        let work = Work::default();
+        let work = RenewalState::default();
         let start = Timestamp::from_millis(1_795_507_200_820);
         let mut uploads = 0;
         for minute in 0..24 * 60 {
             let now = start.after(Duration::from_secs(60 * minute));
-            if work.paced_for(now).is_zero() {
-                work.pace(BACKUP_MAX_BYTES, now);
+            if work.throttled_for(now).is_zero() {
+                work.throttle(BACKUP_MAX_BYTES, now);
                 uploads += 1;
             }
         }
@@ -389,9 +400,9 @@ mod tests {
 
     #[test]
     fn a_home_that_peers_have_filled_is_renewed_for_them_once_a_day() {
-        let work = Work::default();
+        let work = RenewalState::default();
         let now = Timestamp::from_millis(1_795_507_200_820);
-        work.pace(1 << 30, now);
-        assert_eq!(work.paced_for(now), PACE_COST_MAX - PACE_SAVED_UP);
+        work.throttle(1 << 30, now);
+        assert_eq!(work.throttled_for(now), PACE_COST_MAX - PACE_SAVED_UP);
     }
 }

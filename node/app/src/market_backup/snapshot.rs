@@ -1,7 +1,7 @@
 //! Makes a home's backup in memory, and tells whether a home has changed since its last one.
 
 use allod_core::{
-    backup::{self, About, WriteError},
+    backup::{self, BackupMetadata, WriteError},
     memory_store::MemoryStore,
 };
 use allod_protocol::{
@@ -21,7 +21,7 @@ use allod_protocol::{
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use crate::server::{Api, Reply, internal};
+use crate::server::{Api, Reply, internal_failure};
 
 /// What a backup has beside its rows and its vault: the header, the node's settings, and the seals
 /// of 4 MiB.
@@ -30,10 +30,10 @@ const FRAMING_BYTES: usize = 16 << 10;
 /// A summary of a home that differs after each change that its backup should hold. Reports of uses
 /// change nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Marks {
+pub(super) struct ChangeMarks {
     /// A digest of her relationships and loans, which also a rule or another device of hers can
     /// change.
-    loans: [u8; 32],
+    grants_digest: [u8; 32],
     edits: u64,
     /// Her own removals and revocations. Nothing that a peer sends changes it.
     pub(super) removals: u64,
@@ -41,32 +41,34 @@ pub(super) struct Marks {
     rest: u64,
 }
 
-impl Marks {
-    pub(super) async fn of(api: &Api) -> Reply<Self> {
+impl ChangeMarks {
+    pub(super) async fn load(api: &Api) -> Reply<Self> {
         api.step(|tx| Ok(Self::read(tx)?)).await
     }
 
     /// Whether the person has changed her data or her grants between the two.
-    pub(super) fn differ_by_her(self, other: Self) -> bool {
-        self.loans != other.loans || self.edits != other.edits || self.removals != other.removals
+    pub(super) fn differ_by_own_change(self, other: Self) -> bool {
+        self.grants_digest != other.grants_digest
+            || self.edits != other.edits
+            || self.removals != other.removals
     }
 
     fn read(tx: &Tx<'_>) -> StoreResult<Self> {
         let mut digest = Sha256::new();
-        for peer in &Relationship::all(tx)? {
+        for peer in &Relationship::load_all(tx)? {
             if peer.state == PeerState::Pending {
                 continue;
             }
 
             let state = peer.state.as_str();
             digest.update(format!("{} {state} {}\n", peer.id, peer.petname));
-            for grant in Grant::with(tx, peer.id)?
+            for grant in Grant::load_all_with(tx, peer.id)?
                 .iter()
                 .filter(|grant| grant.is_ours())
             {
                 digest.update(grant.id.as_bytes());
                 for lent in &grant.selectors {
-                    digest.update([u8::from(lent.taken_back.is_some())]);
+                    digest.update([u8::from(lent.revoked_at.is_some())]);
                 }
             }
         }
@@ -75,12 +77,12 @@ impl Marks {
             removals,
             edits,
             others,
-        } = Revision::of(tx)?;
+        } = Revision::load_or_default(tx)?;
         Ok(Self {
-            loans: digest.finalize().into(),
+            grants_digest: digest.finalize().into(),
             edits,
             removals,
-            rest: others + revision::received(tx)?,
+            rest: others + revision::received_count(tx)?,
         })
     }
 }
@@ -95,16 +97,16 @@ pub(super) struct Snapshot {
 }
 
 /// A backup of this moment with all that the home has.
-pub async fn whole(api: &Api) -> Reply<Vec<u8>> {
-    let about = about(api).await?;
-    api.step(move |tx| Ok(write(tx, about, tx.snapshot().0)?))
+pub async fn make_full(api: &Api) -> Reply<Vec<u8>> {
+    let about = load_about(api).await?;
+    api.step(move |tx| Ok(write_backup(tx, about, tx.snapshot().0)?))
         .await?
-        .ok_or_else(|| internal("backup"))
+        .ok_or_else(|| internal_failure("backup"))
 }
 
 /// A backup of this moment of at most `max_bytes`, or `None` if the person's own data is larger.
-pub(super) async fn within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot>> {
-    let about = about(api).await?;
+pub(super) async fn make_within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot>> {
+    let about = load_about(api).await?;
     api.step(move |tx| {
         let vault_bytes = tx.snapshot().1.to_bytes(tx.rng).len();
         let rows_max_bytes = max_bytes.saturating_sub(vault_bytes + FRAMING_BYTES);
@@ -114,8 +116,9 @@ pub(super) async fn within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot
 
         let mut rows = MemoryStore::new();
         rows.commit(&pruned.rows)?;
-        let records = record::counts(&Tx::new(&rows, tx.snapshot().1, tx.rng, tx.now))?.records;
-        let bytes = write(tx, About { records, ..about }, &rows)?;
+        let records =
+            record::load_counts(&Tx::new(&rows, tx.snapshot().1, tx.rng, tx.now))?.records;
+        let bytes = write_backup(tx, BackupMetadata { records, ..about }, &rows)?;
         Ok(bytes.map(|bytes| Snapshot {
             bytes,
             shortened: pruned.peers.into_iter().collect(),
@@ -126,9 +129,9 @@ pub(super) async fn within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot
 }
 
 /// The header of a backup, with the present counts.
-async fn about(api: &Api) -> Reply<About> {
+async fn load_about(api: &Api) -> Reply<BackupMetadata> {
     let counts = api.output(command::Status {}).await?;
-    Ok(About {
+    Ok(BackupMetadata {
         records: counts.records,
         peers: counts.peers_paired,
         ..api.host.about.clone()
@@ -137,9 +140,13 @@ async fn about(api: &Api) -> Reply<About> {
 
 /// Writes a backup of these rows. Returns `None` if a part of the home is longer than a backup
 /// holds.
-fn write(tx: &mut Tx<'_>, about: About, rows: &dyn View) -> StoreResult<Option<Vec<u8>>> {
-    let about = About {
-        at: tx.wall(),
+fn write_backup(
+    tx: &mut Tx<'_>,
+    about: BackupMetadata,
+    rows: &dyn View,
+) -> StoreResult<Option<Vec<u8>>> {
+    let about = BackupMetadata {
+        created_at: tx.wall(),
         ..about
     };
     match backup::write(Vec::new(), &about, rows, tx.snapshot().1, tx.rng) {

@@ -7,7 +7,7 @@ use allod_core::{
     domain_file,
     failure::NodeRefusal,
     http_client::Route,
-    market::client::{Client, MarketError},
+    market::client::{MarketClient, MarketError},
     system::Environment,
 };
 use allod_protocol::{
@@ -16,13 +16,13 @@ use allod_protocol::{
         market::{Area, Category, MarketUrl},
     },
     peer::{
-        domain::{Found, Ours},
-        markets::{Market, Markets},
+        domain::{CheckResult, ManageDomain},
+        markets::{ManageMarkets, Market},
     },
 };
 use futures::future::join_all;
 
-use super::ours::{WAIT_MAX, clients, give_up, took_effect};
+use super::own_markets::{WAIT_MAX, apply_market_list, clients, give_up};
 use crate::server::{Api, Reply, Routes};
 
 const PROXY_MAX_BYTES: usize = 512;
@@ -37,12 +37,12 @@ async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
     let probes = markets
         .into_iter()
         .map(|(market, client)| probe_market(market, client));
-    Ok(Items::all(join_all(probes).await))
+    Ok(Items::single_page(join_all(probes).await))
 }
 
 /// Describes a market, after asking it whether it is online.
-async fn probe_market(market: Market, client: Client) -> MarketJson {
-    let about = client.about_within(WAIT_MAX).await.ok();
+async fn probe_market(market: Market, client: MarketClient) -> MarketJson {
+    let about = client.fetch_info_within(WAIT_MAX).await.ok();
     let round_s = about.map(|about| about.round_s);
     MarketJson {
         market: market.url.to_string(),
@@ -57,27 +57,27 @@ async fn probe_market(market: Market, client: Client) -> MarketJson {
 /// Handles `POST /v1/markets`.
 async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
     let environment = api.system().environment();
-    let market = read_market(environment, request)?;
-    let ours = api.output(Markets::List).await?;
+    let market = parse_market(environment, request)?;
+    let ours = api.output(ManageMarkets::List).await?;
     if !market.sells.is_empty() {
         require_proven_domain(&api).await?;
     }
 
     let is_known = ours.iter().any(|known| known.access() == market.access());
     if !is_known {
-        let client = Client::new(environment, &market.access());
-        confirm(&client, market.proxy.is_some()).await?;
+        let client = MarketClient::new(environment, &market.access());
+        verify_market(&client, market.proxy.is_some()).await?;
     }
-    change(api, Markets::Add(market)).await
+    change_and_list(api, ManageMarkets::Add(market)).await
 }
 
 /// Refuses unless our domain names our key right now, which selling at a market needs.
 async fn require_proven_domain(api: &Api) -> Reply<()> {
-    let claim = api.output(Ours::Show).await?;
+    let claim = api.output(ManageDomain::Show).await?;
     let claim = claim.ok_or(NodeRefusal::SellerUnproven {})?;
 
     let (found, _) = domain_file::fetch(api.system().environment(), &claim).await;
-    if found != Found::Named {
+    if found != CheckResult::Named {
         return Err(NodeRefusal::SellerUnproven {}.into());
     }
     Ok(())
@@ -91,33 +91,33 @@ async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJso
         .iter()
         .find(|(market, _)| market.url == url)
     {
-        Some((_, client)) => client.about_within(WAIT_MAX).await.is_err(),
+        Some((_, client)) => client.fetch_info_within(WAIT_MAX).await.is_err(),
         None => false,
     };
 
-    took_effect(&api, &api.output(Markets::Remove(url.clone())).await?);
+    apply_market_list(&api, &api.output(ManageMarkets::Remove(url.clone())).await?);
     if is_silent {
         give_up(&api, &url).await?;
     }
     list_markets(api, ListMarkets::new()).await
 }
 
-async fn change(api: Api, task: Markets) -> Reply<Items<MarketJson>> {
-    took_effect(&api, &api.output(task).await?);
+async fn change_and_list(api: Api, task: ManageMarkets) -> Reply<Items<MarketJson>> {
+    apply_market_list(&api, &api.output(task).await?);
     list_markets(api, ListMarkets::new()).await
 }
 
 /// Checks that a market answers at this address, and knows itself by it.
-async fn confirm(client: &Client, has_proxy: bool) -> Reply<()> {
+async fn verify_market(client: &MarketClient, has_proxy: bool) -> Reply<()> {
     let market = client.url();
-    let about = match client.about().await {
+    let about = match client.fetch_info().await {
         Err(MarketError::Unreachable) if has_proxy => {
             return Err(NodeRefusal::MarketOrProxySilent {
                 market: market.to_string(),
             }
             .into());
         }
-        answer => answer.map_err(|error| error.at(market))?,
+        answer => answer.map_err(|error| error.to_failure(market))?,
     };
 
     match MarketUrl::parse(&about.url) {
@@ -134,7 +134,7 @@ async fn confirm(client: &Client, has_proxy: bool) -> Reply<()> {
     }
 }
 
-fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Market, NodeRefusal> {
+fn parse_market(environment: &dyn Environment, request: AddMarket) -> Result<Market, NodeRefusal> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
 
     let bad = |what: &str| NodeRefusal::BadSelling {
@@ -155,7 +155,7 @@ fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Mark
     }
 
     if let Some(proxy) = &request.proxy
-        && !is_proxy(environment, proxy)
+        && !is_usable_proxy(environment, proxy)
     {
         return Err(NodeRefusal::BadProxy {});
     }
@@ -170,7 +170,7 @@ fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Mark
 
 /// Whether this is the URL of a proxy that we can use. SOCKS 4 is left out, since our own name
 /// server would learn the market's name.
-fn is_proxy(environment: &dyn Environment, url: &str) -> bool {
+fn is_usable_proxy(environment: &dyn Environment, url: &str) -> bool {
     let (scheme, rest) = url.split_once("://").unwrap_or_default();
     url.len() <= PROXY_MAX_BYTES
         && matches!(scheme, "http" | "https" | "socks5" | "socks5h")
@@ -195,7 +195,7 @@ mod tests {
             "socks5://127.0.0.1:9050"
         );
 
-        let is_proxy = |url| is_proxy(allod_core::computer::COMPUTER, url);
+        let is_proxy = |url| is_usable_proxy(allod_core::computer::COMPUTER, url);
         assert!(
             is_proxy("socks5://ana:secret@127.0.0.1:9050")
                 && is_proxy("http://proxy.example:3128/")

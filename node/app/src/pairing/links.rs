@@ -16,7 +16,7 @@ const APP_MAX_BYTES: usize = 128;
 ///
 /// # Errors
 /// If it is not `https`, is too long, or has a login, a query or a fragment.
-pub fn read_app(typed: &str) -> Reply<String> {
+pub fn parse_app_url(typed: &str) -> Reply<String> {
     let typed = typed.trim();
     let host_start = typed.find("://").map_or(0, |index| index + "://".len());
     let path_start = match typed[host_start..].find('/') {
@@ -38,9 +38,9 @@ pub fn read_app(typed: &str) -> Reply<String> {
     Ok(url)
 }
 
-/// The link for a code, if it has a URL from [`read_app`].
+/// The link for a code, if it has a URL from [`parse_app_url`].
 #[must_use]
-pub fn link(app: Option<&str>, code: &str) -> Option<String> {
+pub fn app_link(app: Option<&str>, code: &str) -> Option<String> {
     app.map(|app| format!("{app}#{code}"))
 }
 
@@ -58,7 +58,7 @@ mod tests {
             ),
             ("http://localhost:8000", "http://localhost:8000/"),
         ] {
-            assert_eq!(read_app(typed).unwrap(), read);
+            assert_eq!(parse_app_url(typed).unwrap(), read);
         }
 
         let long = format!("app.example/{}", "a".repeat(APP_MAX_BYTES));
@@ -73,7 +73,7 @@ mod tests {
             "https://äpp.example/é",
             &long,
         ] {
-            assert!(read_app(typed).is_err(), "{typed}");
+            assert!(parse_app_url(typed).is_err(), "{typed}");
         }
     }
 }

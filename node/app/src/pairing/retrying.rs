@@ -13,27 +13,27 @@ use allod_protocol::{
         limits::ACCEPT_WITHIN,
         refusal::{Code, Refusal},
     },
-    peer::pairing::invitation::{Scanned, read_invitation},
-    step::command::{self, PairingView, PeerState, WordsAre},
+    peer::pairing::invitation::{Scanned, parse_scanned},
+    step::command::{self, PairingView, PeerState, WordsComparison},
 };
 use tokio::sync::{Mutex, Notify};
 
 use super::{
-    retries::{Agreed, RETRIES_MAX, Retries, Retry, State, id_of},
-    through_markets::{allow_dialling, check_consent},
+    market_consent::{allow_dialling, require_consent},
+    retry_list::{AgreedCode, RETRIES_MAX, Retries, Retry, RetryStatus, retry_id},
 };
 use crate::server::{Api, Reply, Routes, bad_parameter};
 
 /// How often the list is read while a code is tried. Timers pause while the computer sleeps, so the
 /// wall clock decides.
-const LOOK_EVERY: Duration = Duration::from_secs(15);
+const POLL_INTERVAL: Duration = Duration::from_secs(15);
 
 /// What the routes share with the task.
 #[derive(Default)]
-struct Work {
+struct RetryTask {
     woken: Notify,
     /// Held while a connection is confirmed, so that none is made after a stop was acknowledged.
-    turn: Mutex<()>,
+    lock: Mutex<()>,
 }
 
 pub fn routes() -> Routes {
@@ -42,7 +42,7 @@ pub fn routes() -> Routes {
 
 /// Handles `POST /v1/retries`.
 async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<DoneJson> {
-    let scanned = read_invitation(&text)?;
+    let scanned = parse_scanned(&text)?;
     if api.is_company() || !matches!(scanned, Scanned::Code(_)) {
         return Err(bad_parameter(
             "text",
@@ -50,12 +50,12 @@ async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<D
         ));
     }
 
-    check_consent(&api, &scanned, &markets).await?;
-    let code = Agreed {
+    require_consent(&api, &scanned, &markets).await?;
+    let code = AgreedCode {
         text: scanned.to_text(),
         markets,
     };
-    if !Retries::change(&api, |retries, now| retries.add(code, now)).await? {
+    if !Retries::update(&api, |retries, now| retries.add(code, now)).await? {
         return Err(Refusal::TooManyOpen {
             most: RETRIES_MAX as u64,
         }
@@ -69,14 +69,14 @@ async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<D
 /// Handles `GET /v1/retries`.
 async fn list_retries(api: Api, _: ListRetries) -> Reply<Items<RetryJson>> {
     let mut listed = Vec::new();
-    for retry in Retries::change(&api, |retries, _| retries.0.clone()).await? {
+    for retry in Retries::update(&api, |retries, _| retries.0.clone()).await? {
         let (state, peer) = match retry.state {
-            State::Trying(_) => (RetryState::Trying, None),
-            State::Unanswered => (RetryState::Unanswered, None),
-            State::Withdrawn => (RetryState::Withdrawn, None),
-            State::Failed => (RetryState::Failed, None),
-            State::Restored => (RetryState::Restored, None),
-            State::Reached(id) => match api.find(command::Peer { name: id.long() }).await? {
+            RetryStatus::Trying(_) => (RetryState::Trying, None),
+            RetryStatus::Unanswered => (RetryState::Unanswered, None),
+            RetryStatus::Withdrawn => (RetryState::Withdrawn, None),
+            RetryStatus::Failed => (RetryState::Failed, None),
+            RetryStatus::Restored => (RetryState::Restored, None),
+            RetryStatus::Reached(id) => match api.find(command::Peer { name: id.long() }).await? {
                 Some(peer) if peer.state != PeerState::Closed => {
                     (RetryState::Reached, Some(peer.peer))
                 }
@@ -108,13 +108,13 @@ async fn stop_retry(api: Api, StopRetry { id }: StopRetry) -> Reply<DoneJson> {
 
 /// Takes a code off the list, unless it has led to a connection. Returns whether it did.
 pub(super) async fn remove(api: &Api, id: String) -> Reply<bool> {
-    let work = api.kept::<Work>();
-    let _guard = work.turn.lock().await;
-    Retries::change(api, move |retries, _| {
+    let work = api.state::<RetryTask>();
+    let _guard = work.lock.lock().await;
+    Retries::update(api, move |retries, _| {
         let before = retries.0.len();
         retries
             .0
-            .retain(|retry| retry.id != id || matches!(retry.state, State::Reached(_)));
+            .retain(|retry| retry.id != id || matches!(retry.state, RetryStatus::Reached(_)));
         retries.0.len() < before
     })
     .await
@@ -122,17 +122,17 @@ pub(super) async fn remove(api: &Api, id: String) -> Reply<bool> {
 
 /// Reads the list now, as after unlocking.
 pub fn wake(api: &Api) {
-    api.kept::<Work>().woken.notify_one();
+    api.state::<RetryTask>().woken.notify_one();
 }
 
 /// Runs until the node stops. Without a code to try, and while the node is locked, it only waits to
 /// be woken.
-pub async fn keep_trying(api: Api) {
+pub async fn retry_forever(api: Api) {
     if api.is_company() {
         return;
     }
 
-    let work = api.kept::<Work>();
+    let work = api.state::<RetryTask>();
     let trying = async {
         loop {
             let has_more = try_all_due(&api)
@@ -140,7 +140,7 @@ pub async fn keep_trying(api: Api) {
                 .unwrap_or_else(|failure| failure.code != Code::Locked);
             tokio::select! {
                 () = work.woken.notified() => {}
-                () = api.system().sleep(LOOK_EVERY), if has_more => {}
+                () = api.system().sleep(POLL_INTERVAL), if has_more => {}
             }
         }
     };
@@ -149,24 +149,28 @@ pub async fn keep_trying(api: Api) {
 
 /// Tries each code that is due. Returns whether any is left to try later.
 async fn try_all_due(api: &Api) -> Reply<bool> {
-    while let Some(code) = Retries::change(api, Retries::take_due).await? {
-        let id = id_of(&code.text);
-        match api.system().timeout(ACCEPT_WITHIN, reach(api, code)).await {
-            Some(Ok(pairing)) => connect(api, id, &pairing).await?,
+    while let Some(code) = Retries::update(api, Retries::take_due).await? {
+        let id = retry_id(&code.text);
+        match api
+            .system()
+            .timeout(ACCEPT_WITHIN, try_code(api, code))
+            .await
+        {
+            Some(Ok(pairing)) => confirm_if_wanted(api, id, &pairing).await?,
             Some(Err(failure)) if failure.code == Code::AlreadyExists => {
                 remove(api, id).await?;
             }
-            Some(Err(failure)) => end(api, id, ending(&failure)).await?,
+            Some(Err(failure)) => store_outcome(api, id, final_outcome(&failure)).await?,
             None => {}
         }
     }
-    Retries::change(api, |retries, _| retries.0.iter().any(Retry::is_trying)).await
+    Retries::update(api, |retries, _| retries.0.iter().any(Retry::is_trying)).await
 }
 
 /// Dials the company of a code. Consent is checked at each try, since the person may have removed a
 /// market of her own.
-async fn reach(api: &Api, code: Agreed) -> Reply<PairingView> {
-    allow_dialling(api, &read_invitation(&code.text)?, &code.markets).await?;
+async fn try_code(api: &Api, code: AgreedCode) -> Reply<PairingView> {
+    allow_dialling(api, &parse_scanned(&code.text)?, &code.markets).await?;
     let mut pairing = api
         .output(command::Accept {
             text: code.text,
@@ -181,19 +185,19 @@ async fn reach(api: &Api, code: Agreed) -> Reply<PairingView> {
 }
 
 /// Confirms a pairing, or declines it if its code was stopped during the try.
-async fn connect(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
-    let work = api.kept::<Work>();
+async fn confirm_if_wanted(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
+    let work = api.state::<RetryTask>();
     let searched_id = id.clone();
-    let _guard = work.turn.lock().await;
+    let _guard = work.lock.lock().await;
 
-    let is_wanted = Retries::change(api, move |retries, _| {
-        retries.trying(&searched_id).is_some()
+    let is_wanted = Retries::update(api, move |retries, _| {
+        retries.find_active(&searched_id).is_some()
     })
     .await?;
     let words = if is_wanted {
-        WordsAre::TheSame
+        WordsComparison::Same
     } else {
-        WordsAre::Different
+        WordsComparison::Different
     };
 
     let confirmed = api
@@ -202,13 +206,13 @@ async fn connect(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
             words,
         })
         .await?;
-    end(api, id, confirmed.person.map(State::Reached)).await
+    store_outcome(api, id, confirmed.person.map(RetryStatus::Reached)).await
 }
 
 /// Stores how a code ended, if it did.
-async fn end(api: &Api, id: String, outcome: Option<State>) -> Reply<()> {
-    Retries::change(api, move |retries, now| {
-        if let Some(retry) = retries.trying(&id)
+async fn store_outcome(api: &Api, id: String, outcome: Option<RetryStatus>) -> Reply<()> {
+    Retries::update(api, move |retries, now| {
+        if let Some(retry) = retries.find_active(&id)
             && let Some(outcome) = outcome
         {
             retry.end(outcome, now);
@@ -218,12 +222,12 @@ async fn end(api: &Api, id: String, outcome: Option<State>) -> Reply<()> {
 }
 
 /// The ending that a failure means. Silence and trouble on our own side mean none.
-fn ending(failure: &Failure) -> Option<State> {
+fn final_outcome(failure: &Failure) -> Option<RetryStatus> {
     if failure.id == (Refusal::CodeWithdrawn {}).id() {
-        return Some(State::Withdrawn);
+        return Some(RetryStatus::Withdrawn);
     }
     match failure.code {
-        Code::NotFound | Code::Declined | Code::Invalid => Some(State::Failed),
+        Code::NotFound | Code::Declined | Code::Invalid => Some(RetryStatus::Failed),
         _ => None,
     }
 }

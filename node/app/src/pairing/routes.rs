@@ -19,25 +19,25 @@ use allod_messages::failure::error_json;
 use allod_protocol::{
     model::{
         id::InvitationId,
-        limits::{INVITATION_LIFETIME, LASTS_MAX},
+        limits::{GRANT_DURATION_MAX, INVITATION_LIFETIME},
         refusal::Refusal,
     },
-    peer::pairing::invitation::{Scanned, read_invitation},
-    step::command::{self, Asking, PairingStage, PairingView, WordsAre},
+    peer::pairing::invitation::{Scanned, parse_scanned},
+    step::command::{self, PairingAsk, PairingStage, PairingView, WordsComparison},
 };
 
 use super::{
-    links::{link, read_app},
-    retries::id_of,
+    links::{app_link, parse_app_url},
+    market_consent::{allow_dialling, explain_silence},
+    retry_list::retry_id,
     retrying,
-    through_markets::{allow_dialling, explained},
 };
 use crate::{
     devices,
     server::{
         Api, Reply, Routes, bad_parameter,
-        input::{read_mode_for, require_purpose, selectors},
-        read_optional_time,
+        input::{parse_selectors, require_mode_for, require_purpose},
+        parse_optional_timestamp,
     },
 };
 
@@ -57,9 +57,9 @@ pub fn routes() -> Routes {
 }
 
 /// Parses an ask's paths, purpose, time and mode. The engine checks the rest.
-pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
+pub fn parse_planned_ask(ask: PlannedAskJson) -> Reply<Box<PairingAsk>> {
     if let Some(seconds) = ask.lasts_s
-        && !(1..=LASTS_MAX.as_secs()).contains(&seconds)
+        && !(1..=GRANT_DURATION_MAX.as_secs()).contains(&seconds)
     {
         return Err(bad_parameter(
             "lasts_s",
@@ -67,17 +67,17 @@ pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
         ));
     }
 
-    let required = selectors(&ask.selectors)?;
-    let optional = selectors(&ask.optional)?;
-    let mode = read_mode_for(ask.mode.as_ref(), [&required, &optional])?;
-    Ok(Box::new(Asking {
+    let required = parse_selectors(&ask.selectors)?;
+    let optional = parse_selectors(&ask.optional)?;
+    let mode = require_mode_for(ask.mode.as_ref(), [&required, &optional])?;
+    Ok(Box::new(PairingAsk {
         required,
         optional,
         purpose: require_purpose(&ask.purpose)?,
         reason: ask.reason,
         benefit: ask.benefit,
-        until: read_optional_time(&ask.until)?,
-        lasts: ask.lasts_s.map(Duration::from_secs),
+        until: parse_optional_timestamp(&ask.until)?,
+        duration: ask.lasts_s.map(Duration::from_secs),
         mode,
         terms: ask.terms,
     }))
@@ -102,7 +102,7 @@ pub struct LastViews(Mutex<VecDeque<(InvitationId, PairingJson)>>);
 
 impl LastViews {
     /// Remembers a pairing's view, and forgets the oldest if there are too many.
-    pub fn keep(&self, id: InvitationId, view: &PairingJson) {
+    pub fn remember(&self, id: InvitationId, view: &PairingJson) {
         let mut views = locked(&self.0);
         views.retain(|(other, _)| *other != id);
         if views.len() >= PAIRINGS_SHOWN_MAX {
@@ -133,31 +133,31 @@ impl LastViews {
 }
 
 /// Converts a view, and remembers it.
-fn view(api: &Api, pairing: PairingView) -> PairingJson {
+fn remember_pairing(api: &Api, pairing: PairingView) -> PairingJson {
     let id = pairing.id;
     let view = PairingJson {
-        device: devices::is_begun(api, id),
+        device: devices::is_device_pairing(api, id),
         ..pairing_json(pairing)
     };
-    api.kept::<LastViews>().keep(id, &view);
+    api.state::<LastViews>().remember(id, &view);
     view
 }
 
-fn invitation_id(text: &str) -> Reply<InvitationId> {
-    InvitationId::whole(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
+fn parse_invitation_id(text: &str) -> Reply<InvitationId> {
+    InvitationId::parse(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
 }
 
 /// Handles `POST /v1/invitations`.
 pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     if request.device {
-        devices::check_person(&api)?;
+        devices::require_person(&api)?;
     }
 
     let lifetime = request
         .expires_s
         .map_or(INVITATION_LIFETIME, Duration::from_secs);
-    let ask = request.ask.map(read_planned_ask).transpose()?;
-    let app = request.app.as_deref().map(read_app).transpose()?;
+    let ask = request.ask.map(parse_planned_ask).transpose()?;
+    let app = request.app.as_deref().map(parse_app_url).transpose()?;
     let invite = command::Invite {
         lifetime,
         account: request.account,
@@ -167,10 +167,10 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
 
     let (id, text, expires) = api.output(invite).await?;
     if request.device {
-        devices::begin(&api, id);
+        devices::register_device_pairing(&api, id);
     }
 
-    let link = link(app.as_deref(), &text);
+    let link = app_link(app.as_deref(), &text);
     Ok(InvitedJson {
         id: id.long(),
         link,
@@ -183,9 +183,9 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
 /// Handles `POST /v1/accept`.
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     // The engine refuses a text that is not an invitation.
-    let scanned = read_invitation(&request.text).ok();
+    let scanned = parse_scanned(&request.text).ok();
     if request.device {
-        devices::check_person(&api)?;
+        devices::require_person(&api)?;
         if let Some(Scanned::Code(_)) = scanned {
             return Err(Refusal::NotADevice {}.into());
         }
@@ -195,7 +195,7 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     }
 
     let explain = |failure| match &scanned {
-        Some(scanned) => explained(failure, scanned, api.platform()),
+        Some(scanned) => explain_silence(failure, scanned, api.platform()),
         None => failure,
     };
     let accept = command::Accept {
@@ -204,14 +204,14 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     };
     let pairing = api.output(accept).await.map_err(explain)?;
     if request.device {
-        devices::begin(&api, pairing.id);
+        devices::register_device_pairing(&api, pairing.id);
     }
 
     if let Some(Scanned::Code(code)) = &scanned
         && pairing.ended.is_none()
     {
         // The person now decides herself, and a retry from an earlier scan must not overrule her.
-        retrying::remove(&api, id_of(&code.to_text())).await?;
+        retrying::remove(&api, retry_id(&code.to_text())).await?;
     }
 
     let error = pairing
@@ -220,13 +220,13 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
         .and_then(|refusal| error_body(explain(refusal.into())));
     Ok(PairingJson {
         error,
-        ..view(&api, pairing)
+        ..remember_pairing(&api, pairing)
     })
 }
 
 /// Handles `POST /v1/peers/{name}/moved`.
 async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
-    let scanned = read_invitation(&request.text)?;
+    let scanned = parse_scanned(&request.text)?;
     allow_dialling(&api, &scanned, &request.markets).await?;
     let ((peer, addresses), deliveries) = api
         .run(command::Moved {
@@ -243,15 +243,15 @@ async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
 
 /// Handles `GET /v1/pairings/{id}`.
 async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<PairingJson> {
-    let id = invitation_id(&id)?;
+    let id = parse_invitation_id(&id)?;
     let seen = seen.unwrap_or(PairingStage::Open);
 
     let next_stage = api.output(command::AwaitPairing { id, seen });
     match api.system().timeout(LONG_POLL, next_stage).await {
-        Some(pairing) => Ok(view(&api, pairing?)),
+        Some(pairing) => Ok(remember_pairing(&api, pairing?)),
         None => Ok(PairingJson {
-            device: devices::is_begun(&api, id),
-            ..api.kept::<LastViews>().last(id, seen)
+            device: devices::is_device_pairing(&api, id),
+            ..api.state::<LastViews>().last(id, seen)
         }),
     }
 }
@@ -259,22 +259,22 @@ async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<Pairi
 /// Handles `POST /v1/pairings/{id}/confirm`.
 async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply<PairingJson> {
     let words = if body.same {
-        WordsAre::TheSame
+        WordsComparison::Same
     } else {
-        WordsAre::Different
+        WordsComparison::Different
     };
-    let id = invitation_id(&id)?;
+    let id = parse_invitation_id(&id)?;
 
-    if body.same && devices::is_begun(&api, id) {
+    if body.same && devices::is_device_pairing(&api, id) {
         // Words that nobody has fetched can't have been compared. The id holds even if the peer was
         // renamed since.
-        let last_view = api.kept::<LastViews>().last(id, PairingStage::Open);
+        let last_view = api.state::<LastViews>().last(id, PairingStage::Open);
         let peer = last_view.person.ok_or(Refusal::NoSuchPairing {})?;
-        devices::mark(&api, id, peer).await?;
+        devices::mark_as_device(&api, id, peer).await?;
     }
 
     let pairing = api.output(command::Confirm { id, words }).await?;
-    Ok(view(&api, pairing))
+    Ok(remember_pairing(&api, pairing))
 }
 
 #[cfg(test)]
@@ -285,7 +285,7 @@ mod tests {
     fn an_id_reads_from_its_long_form_and_from_nothing_else() {
         let id = InvitationId::from_bytes([0xa7; 16]);
         let long = id.long();
-        assert_eq!(InvitationId::whole(&long), Some(id));
+        assert_eq!(InvitationId::parse(&long), Some(id));
 
         for text in [
             &long[..long.len() - 1],
@@ -295,7 +295,7 @@ mod tests {
             "",
             &id.short(),
         ] {
-            assert_eq!(InvitationId::whole(text), None, "{text}");
+            assert_eq!(InvitationId::parse(text), None, "{text}");
         }
     }
 
@@ -329,11 +329,11 @@ mod tests {
 
         let mut view = shown.last(id, PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
-        shown.keep(id, &view);
+        shown.remember(id, &view);
         assert_eq!(shown.last(id, PairingStage::Comparing).words, ["abaca"]);
 
         for number in 0..PAIRINGS_SHOWN_MAX {
-            shown.keep(
+            shown.remember(
                 InvitationId::from_bytes([u8::try_from(number + 2).unwrap(); 16]),
                 &view,
             );

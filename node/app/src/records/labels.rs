@@ -2,7 +2,7 @@
 //! their field.
 
 use allod_api::{Items, LabelJson, ListLabels};
-use allod_messages::things::is_spelling_of;
+use allod_messages::fields::is_spelling_of;
 use allod_protocol::{
     model::{
         path::{FieldName, Kind},
@@ -13,19 +13,19 @@ use allod_protocol::{
 
 use crate::{
     index::with_index,
-    server::{Api, Reply, rows::Row},
+    server::{Api, Reply, rows::SingletonRow},
 };
 
 /// Every screen reads all labels. Further fields are called by their names.
 const LABELS_MAX: usize = 500;
 
-impl Row for Labels {
+impl SingletonRow for Labels {
     const NAME: &'static str = Self::ROW;
 }
 
 /// Handles `GET /v1/labels`.
 pub(super) async fn list_labels(api: Api, _: ListLabels) -> Reply<Items<LabelJson>> {
-    let Labels(labels) = api.row().await?;
+    let Labels(labels) = api.load_row().await?;
     let json = |((kind, field), label): ((Kind, FieldName), _)| LabelJson {
         kind: kind.into(),
         field: field.into(),
@@ -38,7 +38,7 @@ pub(super) async fn list_labels(api: Api, _: ListLabels) -> Reply<Items<LabelJso
 pub async fn remember(api: &Api, mut new_labels: Vec<(Kind, FieldName, String)>) -> Reply<()> {
     new_labels.retain(|(kind, field, label)| {
         is_spelling_of(label, field.as_str())
-            && Schema::of(kind).is_none_or(|schema| schema.field(field).is_none())
+            && Schema::for_kind(kind).is_none_or(|schema| schema.field(field).is_none())
     });
     if new_labels.is_empty() {
         return Ok(());
@@ -57,7 +57,7 @@ pub async fn remember(api: &Api, mut new_labels: Vec<(Kind, FieldName, String)>)
 /// Drops the labels that no record needs, of one kind or of all. A label alone can tell something
 /// about a person.
 pub async fn forget_unused(api: &Api, only_kind: Option<&Kind>) -> Reply<()> {
-    let Labels(mut labels) = api.row().await?;
+    let Labels(mut labels) = api.load_row().await?;
     labels.retain(|(kind, _), _| only_kind.is_none_or(|only_kind| only_kind == kind));
     if labels.is_empty() {
         return Ok(());

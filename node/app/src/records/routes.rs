@@ -3,7 +3,7 @@
 use allod_api::{
     ExportPageJson, ExportRecords, FieldJson, Items, ListRecords, ReadFields, ReadHistory,
     RecordJson, RemovePath, RemovedJson, SetFields, SetItemJson, Time, WrittenJson, convert_all,
-    told,
+    deliveries_json,
 };
 use allod_formats::json;
 use allod_messages::{Lang, typed};
@@ -15,12 +15,12 @@ use allod_protocol::{
         schema::Schema,
         value::{Scalar, Type, Value},
     },
-    operations::{customer_list::NUMBER, view},
+    operations::{customer_list::NUMBER_FIELD, view},
     peer::{
-        about::NoOthers,
         petname::{EVERYBODY, NOBODY},
+        subject::RequireSameSubjects,
     },
-    step::command::{self, Input, SetItem, Why},
+    step::command::{self, Input, ReadContext, SetItem},
 };
 use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
 use data_encoding::BASE64;
@@ -28,8 +28,8 @@ use data_encoding::BASE64;
 use super::labels::{self, list_labels};
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
-    input::{field_path, path, read_kind, read_purpose, record_path},
-    page,
+    input::{parse_field_path, parse_kind, parse_path, parse_purpose, parse_record_path},
+    parse_page,
 };
 
 pub fn routes() -> Routes {
@@ -46,9 +46,9 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
     let mut about = Vec::new();
     let mut new_labels = Vec::new();
     for mut item in request.items {
-        items.extend(criteria(&api, &item).await?);
+        items.extend(build_criteria_item(&api, &item).await?);
         if let Some(subject) = item.about.take() {
-            about.push((record_of(path(&item.path)?), subject));
+            about.push((record_of(parse_path(&item.path)?), subject));
             let only_sets_subject =
                 item.value.is_none() && item.bytes.is_none() && item.r#type.is_none();
             if only_sets_subject {
@@ -56,10 +56,10 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
             }
         }
         if let Some(label) = item.label.take() {
-            let FieldPath { record, field } = field_path(&item.path)?;
+            let FieldPath { record, field } = parse_field_path(&item.path)?;
             new_labels.push((record.kind, field, label));
         }
-        items.push(set_item(item, lang)?);
+        items.push(parse_set_item(item, lang)?);
     }
 
     reject_writes_about_others(&api, &items, &about).await?;
@@ -74,7 +74,7 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
     labels::remember(&api, new_labels).await?;
     Ok(WrittenJson {
         written: convert_all(written),
-        told: told(deliveries),
+        told: deliveries_json(deliveries),
     })
 }
 
@@ -87,7 +87,7 @@ async fn reject_writes_about_others(
     let mut written = about.to_vec();
     written.retain(|(record, _)| items.iter().any(|item| item.path.record == *record));
     if !written.is_empty() {
-        api.run(NoOthers(written)).await?;
+        api.run(RequireSameSubjects(written)).await?;
     }
     Ok(())
 }
@@ -97,7 +97,7 @@ fn records_to_link(items: &[SetItem], about: &[(RecordPath, String)]) -> Vec<Rec
     let mut records = Vec::new();
     for SetItem { path, .. } in items {
         let has_subject = about.iter().any(|(record, _)| *record == path.record);
-        if path.field.as_str() == NUMBER && !has_subject {
+        if path.field.as_str() == NUMBER_FIELD && !has_subject {
             records.push(path.record.clone());
         }
     }
@@ -109,7 +109,7 @@ pub fn language_of(headers: &HeaderMap) -> Lang {
     headers
         .get(CONTENT_LANGUAGE)
         .and_then(|lang| lang.to_str().ok())
-        .map_or(Lang::English, Lang::of_locale)
+        .map_or(Lang::English, Lang::from_locale)
 }
 
 fn record_of(path: Path) -> RecordPath {
@@ -119,12 +119,12 @@ fn record_of(path: Path) -> RecordPath {
 
 /// Builds the field that marks a value as concluded. Its record must be about one peer, or no
 /// answer to a rights request would include it.
-async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
+async fn build_criteria_item(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
     let Some(criteria) = &item.concluded else {
         return Ok(None);
     };
 
-    let path = field_path(&format!("{}{CONCLUDED}", item.path))?;
+    let path = parse_field_path(&format!("{}{CONCLUDED}", item.path))?;
     let mut about = item.about.clone();
     if about.is_none() {
         let record = Path::Record(path.record.clone());
@@ -142,27 +142,29 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
 
     Ok(Some(SetItem {
         path,
-        explicit: None,
-        schema: None,
+        explicit_type: None,
+        schema_type: None,
         input: Input::Typed(Value::text(criteria)),
     }))
 }
 
-fn set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
-    let path = field_path(&item.path)?;
+fn parse_set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
+    let path = parse_field_path(&item.path)?;
     let parse_type = |word: String| Type::parse(&word).ok_or(Refusal::UnknownType { word });
     let explicit = item.r#type.map(parse_type).transpose()?;
-    let schema = Schema::of(&path.record.kind).and_then(|schema| schema.type_of(&path.field));
+    let schema = Schema::for_kind(&path.record.kind).and_then(|schema| schema.type_of(&path.field));
     let expected = explicit.or(schema);
 
     let input = match (item.value, item.bytes) {
-        (Some(serde_json::Value::String(text)), None) => written(&path, expected, text, lang)?,
-        (Some(value), None) => written(&path, expected, value.to_string(), Lang::English)?,
+        (Some(serde_json::Value::String(text)), None) => {
+            input_from_text(&path, expected, text, lang)?
+        }
+        (Some(value), None) => input_from_text(&path, expected, value.to_string(), Lang::English)?,
         (None, Some(text)) => {
             let bytes = BASE64
                 .decode(text.as_bytes())
                 .map_err(|_| bad_parameter("bytes", "is not Base64"))?;
-            from_bytes(&path, expected, bytes, lang)?
+            input_from_bytes(&path, expected, bytes, lang)?
         }
         _ => {
             return Err(bad_parameter(
@@ -174,8 +176,8 @@ fn set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
 
     Ok(SetItem {
         path,
-        explicit,
-        schema,
+        explicit_type: explicit,
+        schema_type: schema,
         input,
     })
 }
@@ -183,7 +185,12 @@ fn set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
 /// Turns text into the engine's input. Lists and maps (JSON) and bytes (Base64) are parsed here,
 /// and the engine parses the other types. If only the engine knows the field's type, it gets every
 /// possible reading, including those specific to the language.
-pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -> Reply<Input> {
+pub fn input_from_text(
+    path: &FieldPath,
+    expected: Option<Type>,
+    text: String,
+    lang: Lang,
+) -> Reply<Input> {
     match expected {
         Some(expected @ (Type::List | Type::Map | Type::Bytes)) => {
             json::parse_input(expected, &text)
@@ -191,7 +198,9 @@ pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lan
                 .map_err(|error| Refusal::bad_value(&path.to_string(), &error).into())
         }
         Some(expected) => {
-            let readings = typed::read(expected, &text, lang).into_iter().collect();
+            let readings = typed::parse_value(expected, &text, lang)
+                .into_iter()
+                .collect();
             Ok(Input::Written { text, readings })
         }
         None => {
@@ -204,7 +213,7 @@ pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lan
                 Type::Decimal,
                 Type::Boolean,
             ]
-            .map(|candidate| typed::read(candidate, &text, lang));
+            .map(|candidate| typed::parse_value(candidate, &text, lang));
             let readings = as_json.into_iter().chain(in_words).flatten().collect();
             Ok(Input::Written { text, readings })
         }
@@ -213,7 +222,7 @@ pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lan
 
 /// Turns a file's bytes into the engine's input. They are read as UTF-8 text, unless the field
 /// holds bytes, or has no known type and they are not UTF-8.
-fn from_bytes(
+fn input_from_bytes(
     path: &FieldPath,
     expected: Option<Type>,
     bytes: Vec<u8>,
@@ -223,7 +232,7 @@ fn from_bytes(
         return Ok(Input::Typed(Value::Scalar(Scalar::Bytes(bytes))));
     }
     match (String::from_utf8(bytes), expected) {
-        (Ok(text), _) => written(path, expected, text, lang),
+        (Ok(text), _) => input_from_text(path, expected, text, lang),
         (Err(not_utf8), None) => {
             let bytes = Scalar::Bytes(not_utf8.into_bytes());
             Ok(Input::Typed(Value::Scalar(bytes)))
@@ -241,11 +250,11 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     let paths = request
         .path
         .iter()
-        .map(|text| path(text))
+        .map(|text| parse_path(text))
         .collect::<Result<Vec<_>, _>>()?;
     let from = request.from;
-    let why = Why {
-        purpose: request.purpose.as_deref().map(read_purpose).transpose()?,
+    let why = ReadContext {
+        purpose: request.purpose.as_deref().map(parse_purpose).transpose()?,
         reason: request.reason.unwrap_or_default(),
     };
     if paths.is_empty() {
@@ -256,7 +265,7 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
         && let Some(read) = api.host.hooks.read
         && let Some(fields) = read(&api, &paths).await?
     {
-        return Ok(Items::all(fields));
+        return Ok(Items::single_page(fields));
     }
     api.answer(command::Get { paths, from, why }).await
 }
@@ -266,12 +275,12 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
     let mut kind = None;
     let mut record = None;
     match request.prefix {
-        Some(text) if text.contains('/') => record = Some(record_path(&text)?),
-        Some(text) => kind = Some(read_kind(&text)?),
+        Some(text) if text.contains('/') => record = Some(parse_record_path(&text)?),
+        Some(text) => kind = Some(parse_kind(&text)?),
         None => {}
     }
 
-    let page = page(request.limit, request.after)?;
+    let page = parse_page(request.limit, request.after)?;
     api.answer(command::List {
         kind,
         record,
@@ -283,16 +292,16 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
 
 /// Handles `GET /v1/history`.
 async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
-    let page = page(request.limit, request.after)?;
+    let page = parse_page(request.limit, request.after)?;
     if let Some(history) = api.host.hooks.history
         && let Some(versions) = history(&api, &request.path).await?
     {
-        let listing = page.of(versions, |view| view.version.to_string());
-        return Ok(Items::of(listing));
+        let listing = page.select(versions, |view| view.version.to_string());
+        return Ok(Items::from_listing(listing));
     }
 
     api.answer(view::History {
-        path: field_path(&request.path)?,
+        path: parse_field_path(&request.path)?,
         page,
     })
     .await
@@ -300,7 +309,7 @@ async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
 
 /// Handles `POST /v1/remove`.
 async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
-    let path = path(&request.path)?;
+    let path = parse_path(&request.path)?;
     let kind = record_of(path.clone()).kind;
     let (removed, deliveries) = api.run(command::Remove { path }).await?;
 
@@ -319,7 +328,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     };
     Ok(RemovedJson {
         removed,
-        told: told(deliveries),
+        told: deliveries_json(deliveries),
         backup_until,
     })
 }
@@ -335,12 +344,13 @@ pub async fn remove_traces(api: &Api, kind: Option<Kind>) -> Reply<()> {
 
 /// Handles `GET /v1/export`.
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
-    let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
+    let kind = request.kind.map(|text| parse_kind(&text)).transpose()?;
     if api.is_company() && request.after.is_none() {
-        api.run(allod_protocol::sharing::audit::Exported).await?;
+        api.run(allod_protocol::sharing::audit::RecordExport)
+            .await?;
     }
 
-    let page = page(request.limit, request.after)?;
+    let page = parse_page(request.limit, request.after)?;
     let page = api.answer(view::Export { kind, page }).await?;
     Ok(ExportPageJson {
         exported: Time(api.now()),
@@ -365,11 +375,11 @@ mod tests {
                     bytes: None,
                     about: None,
                 };
-                match set_item(item, lang).unwrap().input {
+                match parse_set_item(item, lang).unwrap().input {
                     Input::Written { text, readings } => {
                         let reading = readings
                             .into_iter()
-                            .find(|reading| reading.kind_of() == expected);
+                            .find(|reading| reading.value_type() == expected);
                         reading
                             .or_else(|| Value::parse(expected, &text).ok())
                             .map(|value| json::to_json(&value).to_string())

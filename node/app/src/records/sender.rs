@@ -5,11 +5,11 @@ use allod_messages::letter_format::is_email;
 use allod_protocol::step::command::{self, FieldView};
 use serde_json::Value as Json;
 
-use crate::server::{Api, Reply, input::path};
+use crate::server::{Api, Reply, input::parse_path};
 
 /// The person's own details.
 #[derive(Default)]
-pub struct Sender {
+pub struct LetterSender {
     pub name: String,
     pub email: String,
     /// The lines of the postal address.
@@ -19,13 +19,13 @@ pub struct Sender {
 }
 
 /// The fields at a path; none if nothing is there.
-pub async fn fields(api: &Api, path_text: &str) -> Reply<Vec<FieldView>> {
-    let get = command::Get::new(vec![path(path_text)?], None);
+pub async fn load_fields(api: &Api, path_text: &str) -> Reply<Vec<FieldView>> {
+    let get = command::Get::new(vec![parse_path(path_text)?], None);
     Ok(api.find(get).await?.unwrap_or_default())
 }
 
 /// A field's value as text.
-pub fn written(field: &FieldView) -> String {
+pub fn field_text(field: &FieldView) -> String {
     match json::to_json(&field.value) {
         Json::String(text) => text,
         other => other.to_string(),
@@ -33,17 +33,17 @@ pub fn written(field: &FieldView) -> String {
 }
 
 /// The last part of a field's path.
-pub fn name(field: &FieldView) -> &str {
+pub fn field_name(field: &FieldView) -> &str {
     field.path.rsplit('/').next().unwrap_or_default()
 }
 
 /// Reads the sender from `contact/me`. An address without a street or a town is left out.
-pub async fn sender(api: &Api) -> Reply<Sender> {
-    let card = fields(api, "contact/me").await?;
+pub async fn load_sender(api: &Api) -> Reply<LetterSender> {
+    let card = load_fields(api, "contact/me").await?;
     let detail = |detail_name: &str| {
         card.iter()
-            .find(|field| name(field) == detail_name)
-            .map(written)
+            .find(|field| field_name(field) == detail_name)
+            .map(field_text)
             .unwrap_or_default()
     };
 
@@ -59,7 +59,7 @@ pub async fn sender(api: &Api) -> Reply<Sender> {
         email.clear();
     }
 
-    Ok(Sender {
+    Ok(LetterSender {
         name: detail("name"),
         email,
         address,

@@ -2,11 +2,11 @@
 
 use allod_api::{
     AcceptBackup, ForgetPeer, ForgottenJson, GrantJson, RecipientJson, ResumePeer, ResumedJson,
-    RevokePeer, convert_all, told,
+    RevokePeer, convert_all, deliveries_json,
 };
 use allod_protocol::step::command;
 
-use crate::server::{Api, Reply, Routes, input::selectors};
+use crate::server::{Api, Reply, Routes, input::parse_selectors};
 
 pub fn routes() -> Routes {
     routes!(
@@ -17,25 +17,25 @@ pub fn routes() -> Routes {
             accept_backup,
             revoke_peer = |request: RevokePeer| Ok(command::RevokePeer {
                 peer: request.name,
-                selectors: selectors(&request.selectors)?
+                selectors: parse_selectors(&request.selectors)?
             })
         ]
     )
-    .merge(super::dealings::routes())
+    .merge(super::overview::routes())
 }
 
 /// Handles `POST /v1/peers/{name}/forget`.
 async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJson> {
     // Nothing may prevent the relationship from ending, so a failure to list its grants is ignored.
-    let grants = crate::peers::loans(&api, Some(name.clone())).await;
+    let grants = crate::peers::load_given_grants(&api, Some(name.clone())).await;
     let grants: Vec<GrantJson> = convert_all(grants.unwrap_or_default());
-    let recipients = RecipientJson::merged(grants.iter().flat_map(|grant| &grant.recipients));
+    let recipients = RecipientJson::merge_all(grants.iter().flat_map(|grant| &grant.recipients));
 
     let (revoked, deliveries) = api.run(command::Forget { peer: name.clone() }).await?;
     Ok(ForgottenJson {
         peer: name,
         revoked,
-        told: told(deliveries),
+        told: deliveries_json(deliveries),
         recipients,
     })
 }

@@ -6,13 +6,15 @@ use allod_api::{
 };
 use allod_formats::json;
 use allod_protocol::{
-    exchanges::rights::{self, Explanation, Step},
+    exchanges::rights::{self, Explanation, RequestStep},
     model::limits::SELECTORS_MAX,
-    operations::fulfil::{self, clues::Gather},
+    operations::fulfil::{self, clues::GatherClues},
 };
 
-use super::{parts, unlinked_records, unlinked_records::Sought};
-use crate::server::{Api, Reply, Routes, bad_parameter, input::record_path, read_optional_time};
+use super::{parts, unlinked_records, unlinked_records::ManualSearch};
+use crate::server::{
+    Api, Reply, Routes, bad_parameter, input::parse_record_path, parse_optional_timestamp,
+};
 
 pub fn routes() -> Routes {
     routes!("rights", [answer_right, preview_right]).merge(parts::routes())
@@ -22,8 +24,8 @@ pub fn routes() -> Routes {
 async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let mut guesses = GuessesJson::default();
     if matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly) {
-        let asker = api.output(Gather(answer.id.clone())).await?;
-        guesses = unlinked_records::guess(&api, asker, Sought::default())
+        let asker = api.output(GatherClues(answer.id.clone())).await?;
+        guesses = unlinked_records::guess_unlinked_records(&api, asker, ManualSearch::default())
             .await?
             .unwrap_or_default();
         guesses
@@ -45,10 +47,10 @@ async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
 /// records.
 async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let step = match answer.outcome {
-        OutcomeWord::Done => Step::Done,
-        OutcomeWord::Partly => Step::Partly,
-        OutcomeWord::Refuse => Step::Refused,
-        OutcomeWord::Extend => Step::Extended,
+        OutcomeWord::Done => RequestStep::Done,
+        OutcomeWord::Partly => RequestStep::Partly,
+        OutcomeWord::Refuse => RequestStep::Refused,
+        OutcomeWord::Extend => RequestStep::Extended,
     };
     let explanation = Explanation {
         ground: answer.ground,
@@ -81,14 +83,14 @@ async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let records = answer
         .include
         .iter()
-        .map(|record| record_path(record))
+        .map(|record| parse_record_path(record))
         .collect::<Result<_, _>>()?;
     let answer = fulfil::Fulfil {
         reply,
         keep: answer.keep,
-        until: read_optional_time(&answer.until)?,
+        until: parse_optional_timestamp(&answer.until)?,
     };
-    api.answer(fulfil::Including { records, answer }).await
+    api.answer(fulfil::LinkAndFulfil { records, answer }).await
 }
 
 /// Handles `GET /v1/rights/{id}/preview`.
@@ -96,7 +98,7 @@ async fn preview_right(
     api: Api,
     PreviewRight { id, q, record }: PreviewRight,
 ) -> Reply<RightPreviewJson> {
-    let sought = Sought {
+    let sought = ManualSearch {
         words: q,
         records: record,
     };
@@ -104,10 +106,10 @@ async fn preview_right(
         return Ok(RightPreviewJson::default());
     };
 
-    let asker = api.output(Gather(id)).await?;
-    let customer = asker.chosen.clone().number();
-    let unidentified = customer.is_none() && asker.chosen.name.is_none();
-    let unlinked = unlinked_records::guess(&api, asker, sought).await?;
+    let asker = api.output(GatherClues(id)).await?;
+    let customer = asker.labels.clone().customer_or_account();
+    let unidentified = customer.is_none() && asker.labels.name.is_none();
+    let unlinked = unlinked_records::guess_unlinked_records(&api, asker, sought).await?;
 
     let corrections = plan
         .corrections
@@ -120,13 +122,13 @@ async fn preview_right(
     let recipients: Vec<RecipientJson> = convert_all(plan.recipients);
 
     Ok(RightPreviewJson {
-        touches: (!plan.is_only_words).then(|| convert_all(&plan.outcome.done)),
+        touches: (!plan.is_reply_only).then(|| convert_all(&plan.outcome.done)),
         corrections: corrections.collect(),
         systems: convert_all(&plan.systems),
         waiting_for: plan.waiting_for,
         customer,
         unidentified,
         unlinked,
-        recipients: RecipientJson::merged(&recipients),
+        recipients: RecipientJson::merge_all(&recipients),
     })
 }

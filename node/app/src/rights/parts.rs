@@ -7,7 +7,7 @@ use allod_api::{
     WaitingForJson,
 };
 use allod_core::failure::Failure;
-use allod_formats::json::{from_json, untyped_scalar};
+use allod_formats::json::{from_json, infer_scalar};
 use allod_protocol::{
     exchanges::rights::SystemKeeps,
     model::{
@@ -16,37 +16,38 @@ use allod_protocol::{
         schema::Schema,
         value::{Type, Value},
     },
-    operations::fulfil::parts::{ListOpen, PutPart, SystemRecord},
+    operations::fulfil::parts::{ListOpenRequests, PutPart, SystemRecord},
     step::command::Page,
 };
 
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
-    input::{read_kind, record_path},
-    page, read_time,
+    input::{parse_kind, parse_record_path},
+    parse_page, parse_timestamp,
 };
 
 pub fn routes() -> Routes {
     routes!(
         "rights",
         [
-            open_rights = |ListOpenRights { limit, after }| Ok(ListOpen(page(limit, after)?)),
+            open_rights =
+                |ListOpenRights { limit, after }| Ok(ListOpenRequests(parse_page(limit, after)?)),
             give_part
         ]
     )
 }
 
-fn read_record(part: PartRecordJson) -> Reply<SystemRecord> {
-    let record = record_path(&part.record)?;
+fn parse_record(part: PartRecordJson) -> Reply<SystemRecord> {
+    let record = parse_record_path(&part.record)?;
     let given = part.fields.iter().filter(|(_, json)| !json.is_null());
     let fields = given
-        .map(|(name, json)| field(&record, name, json))
+        .map(|(name, json)| parse_field(&record, name, json))
         .collect::<Result<_, _>>()?;
     Ok((record, fields))
 }
 
 /// Reads a value as the schema's type, or else as it is written: the person is owed it either way.
-fn field(
+fn parse_field(
     record: &RecordPath,
     name: &str,
     json: &serde_json::Value,
@@ -54,13 +55,13 @@ fn field(
     let path = || format!("{record}/{name}");
     let name = FieldName::parse(name).map_err(|error| Refusal::bad_path(&path(), &error))?;
 
-    let expected = Schema::of(&record.kind).and_then(|schema| schema.type_of(&name));
+    let expected = Schema::for_kind(&record.kind).and_then(|schema| schema.type_of(&name));
     if let Some(expected) = expected
         && let Ok(value) = from_json(expected, json)
     {
         return Ok((name, value));
     }
-    if let Some(scalar) = untyped_scalar(json) {
+    if let Some(scalar) = infer_scalar(json) {
         return Ok((name, Value::Scalar(scalar)));
     }
 
@@ -74,9 +75,9 @@ fn field(
 }
 
 fn parse_retained(retained: KindKeptJson) -> Reply<SystemKeeps> {
-    let until = retained.until.as_deref().map(read_time).transpose()?;
+    let until = retained.until.as_deref().map(parse_timestamp).transpose()?;
     Ok(SystemKeeps {
-        kind: read_kind(&retained.kind)?,
+        kind: parse_kind(&retained.kind)?,
         records: retained.records,
         until,
         ground: retained.ground,
@@ -85,7 +86,7 @@ fn parse_retained(retained: KindKeptJson) -> Reply<SystemKeeps> {
 
 /// The open requests by due date, without those whose asker is in doubt.
 pub async fn list_open(api: &Api, page: Page) -> Reply<Items<OpenRightJson>> {
-    api.answer(ListOpen(page)).await
+    api.answer(ListOpenRequests(page)).await
 }
 
 /// Stores a system's part. With `person`, a whole `c-` id, a request of anybody else is not found.
@@ -109,11 +110,11 @@ pub async fn put_part(
 
     let records = records
         .into_iter()
-        .map(read_record)
+        .map(parse_record)
         .collect::<Result<_, _>>()?;
     let erased = erased
         .iter()
-        .map(|count| Ok((read_kind(&count.kind)?, count.records)))
+        .map(|count| Ok((parse_kind(&count.kind)?, count.records)))
         .collect::<Result<_, Failure>>()?;
     let kept = kept.into_iter().map(parse_retained).collect::<Reply<_>>()?;
 

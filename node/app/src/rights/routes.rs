@@ -4,12 +4,12 @@ use allod_api::{
     Items, ListRights, ReadRightValues, RequestDirection, RequestJson, RequestRight,
     SentRequestJson, ShowRight, WithdrawRight,
 };
-use allod_protocol::exchanges::rights::{self, Explanation, Step};
+use allod_protocol::exchanges::rights::{self, Explanation, RequestStep};
 
 use crate::{
-    peers::petname,
-    server::{Api, Reply, Routes, page},
-    shards::Others,
+    peers::resolve_petname,
+    server::{Api, Reply, Routes, parse_page},
+    shards::OtherShards,
 };
 
 pub fn routes() -> Routes {
@@ -21,18 +21,18 @@ pub fn routes() -> Routes {
             show_right,
             withdraw_right = |WithdrawRight { id }| Ok(rights::Reply {
                 request: id,
-                step: Step::Withdrawn,
+                step: RequestStep::Withdrawn,
                 explanation: Explanation::default()
             }),
-            right_values = |ReadRightValues { id }| Ok(rights::Arrived(id))
+            right_values = |ReadRightValues { id }| Ok(rights::ListArrivedFields(id))
         ]
     )
 }
 
 /// Handles `POST /v1/rights`.
 async fn request_right(api: Api, request: RequestRight) -> Reply<SentRequestJson> {
-    let peer = petname(&api, request.who).await?;
-    api.answer(rights::New {
+    let peer = resolve_petname(&api, request.who).await?;
+    api.answer(rights::SendRequest {
         peer,
         right: request.right.into(),
         paths: request.paths,
@@ -42,18 +42,22 @@ async fn request_right(api: Api, request: RequestRight) -> Reply<SentRequestJson
 }
 
 /// Handles `GET /v1/rights`.
-async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Items<RequestJson>> {
+async fn list_rights(
+    api: Api,
+    others: OtherShards,
+    request: ListRights,
+) -> Reply<Items<RequestJson>> {
     let ours = request
         .direction
         .map(|direction| direction == RequestDirection::Out);
-    let page = page(request.limit, request.after)?;
+    let page = parse_page(request.limit, request.after)?;
     let is_waiting = request.waiting;
 
     let own = if is_waiting {
         api.answer(rights::ListWaiting(others.own_page(&page)))
             .await?
     } else {
-        let list = rights::List {
+        let list = rights::ListRequests {
             ours,
             page: others.own_page(&page),
         };
@@ -69,13 +73,13 @@ async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Ite
         let due = (is_by_due && request.next.is_some()).then_some(request.due);
         (due.is_none(), due, request.asked)
     };
-    Ok(others.merge(&page, own, order).await)
+    Ok(others.merge_pages(&page, own, order).await)
 }
 
 /// Handles `GET /v1/rights/{id}`.
 async fn show_right(api: Api, ShowRight { id }: ShowRight) -> Reply<RequestJson> {
     Ok(match api.host.hooks.show_right {
         Some(hook) => hook(&api, &id).await?,
-        None => api.output(rights::Show(id)).await?.into(),
+        None => api.output(rights::ShowRequest(id)).await?.into(),
     })
 }

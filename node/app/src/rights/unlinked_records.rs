@@ -8,13 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{EvidenceJson, GuessesJson, SameWord, UnlinkedJson};
 use allod_formats::payee::key;
-use allod_messages::{record_text::text_in, things::ME};
+use allod_messages::{fields::ME, record_text::text_in};
 use allod_protocol::{
-    exchanges::rights::names,
+    exchanges::rights::path_covers,
     model::path::RecordPath,
     operations::{
-        customer_list::{Standing, Standings},
-        fulfil::clues::{Clue, Clues, Sort},
+        customer_list::{LinkStatus, LinkStatuses},
+        fulfil::clues::{Clue, ClueKind, Clues},
     },
     step::command::{PeerState, ReadPeople, Usage},
 };
@@ -40,19 +40,19 @@ const NAME_FIELDS: [&str; 5] = ["name", "nom", "counterparty", "customer", "clie
 
 /// What the company looks for itself.
 #[derive(Default)]
-pub struct Sought {
+pub struct ManualSearch {
     pub words: Option<String>,
     pub records: Vec<String>,
 }
 
-impl Sought {
+impl ManualSearch {
     /// The records that are named, and then those in which the words stand.
     fn into_records(self, index: &Index) -> Vec<String> {
         let mut records = self.records;
         if let Some(words) = &self.words {
-            records.extend(index.unlinked(Lookup::Phone(words)));
-            records.extend(index.unlinked(Lookup::Phrase(words)));
-            records.extend(index.unlinked(Lookup::Beginnings(words)));
+            records.extend(index.find_unlinked(Lookup::Phone(words)));
+            records.extend(index.find_unlinked(Lookup::Phrase(words)));
+            records.extend(index.find_unlinked(Lookup::Beginnings(words)));
         }
         records
     }
@@ -60,18 +60,22 @@ impl Sought {
 
 /// Finds the unlinked records that may be about the asker, and those that the company searches for.
 /// Returns `None` for a request whose answer takes no records.
-pub async fn guess(api: &Api, asker: Clues, search: Sought) -> Reply<Option<GuessesJson>> {
+pub async fn guess_unlinked_records(
+    api: &Api,
+    asker: Clues,
+    search: ManualSearch,
+) -> Reply<Option<GuessesJson>> {
     let Some(clues) = asker.clues else {
         return Ok(None);
     };
 
     let mut result = with_index(api, move |index| {
-        guesses(index, &clues, &asker.paths, search)
+        search_index(index, &clues, &asker.paths, search)
     })
     .await?;
-    let number = asker.chosen.number();
+    let number = asker.labels.customer_or_account();
     for list in [&mut result.probable, &mut result.found] {
-        let foreign = of_other_customers(api, list, number.as_deref()).await?;
+        let foreign = find_records_of_other_customers(api, list, number.as_deref()).await?;
         list.retain(|unlinked| !foreign.contains(&unlinked.record));
     }
     Ok(Some(result))
@@ -79,7 +83,7 @@ pub async fn guess(api: &Api, asker: Clues, search: Sought) -> Reply<Option<Gues
 
 /// Those of these records that carry the number of another connected customer. They are never
 /// offered for an answer, since an impostor can match all else that they hold.
-async fn of_other_customers(
+async fn find_records_of_other_customers(
     api: &Api,
     list: &[UnlinkedJson],
     number: Option<&str>,
@@ -88,11 +92,11 @@ async fn of_other_customers(
         .iter()
         .filter_map(|unlinked| unlinked.record.parse().ok())
         .collect();
-    let standings = api.output(Standings(records.clone())).await?;
+    let standings = api.output(LinkStatuses(records.clone())).await?;
 
     let mut foreign = BTreeSet::new();
     for (record, standing) in records.iter().zip(standings) {
-        let Standing::Offered(id, _) = standing else {
+        let LinkStatus::Suggested(id, _) = standing else {
             continue;
         };
 
@@ -113,17 +117,22 @@ async fn of_other_customers(
 }
 
 /// Lists the probable records, likeliest first, and then those that the company's search finds.
-fn guesses(index: &Index, clues: &[Clue], paths: &[String], search: Sought) -> GuessesJson {
+fn search_index(
+    index: &Index,
+    clues: &[Clue],
+    paths: &[String],
+    search: ManualSearch,
+) -> GuessesJson {
     let load_if_covered = |record: String| {
-        let fields = index.fields(&record);
+        let fields = index.fields_json(&record);
         is_covered(&record, &fields, paths).then(|| UnlinkedJson {
-            evidence: evidence(&fields, clues),
+            evidence: collect_evidence(&fields, clues),
             record,
             fields,
         })
     };
 
-    let mut probable: Vec<UnlinkedJson> = candidates(index, clues)
+    let mut probable: Vec<UnlinkedJson> = find_candidates(index, clues)
         .into_iter()
         .filter_map(load_if_covered)
         .filter(|unlinked| !unlinked.evidence.is_empty())
@@ -184,15 +193,15 @@ fn is_covered(record: &str, fields: &Value, paths: &[String]) -> bool {
     let is_asked = |field: &str| {
         paths
             .iter()
-            .any(|path| names(path, kind.as_str(), id.as_str(), field))
+            .any(|path| path_covers(path, kind.as_str(), id.as_str(), field))
     };
     record != ME
         && !kind.is_reserved()
-        && texts(fields).any(|(field, _)| paths.is_empty() || is_asked(field))
+        && field_texts(fields).any(|(field, _)| paths.is_empty() || is_asked(field))
 }
 
 /// The name of each field, with its value as text.
-fn texts(fields: &Value) -> impl Iterator<Item = (&str, String)> {
+fn field_texts(fields: &Value) -> impl Iterator<Item = (&str, String)> {
     fields
         .as_object()
         .into_iter()
@@ -201,23 +210,26 @@ fn texts(fields: &Value) -> impl Iterator<Item = (&str, String)> {
 }
 
 /// The records in which the words of some clue stand.
-fn candidates(index: &Index, clues: &[Clue]) -> BTreeSet<String> {
+fn find_candidates(index: &Index, clues: &[Clue]) -> BTreeSet<String> {
     let mut records = BTreeSet::new();
-    for Clue { sort, text, .. } in clues {
+    for Clue {
+        kind: sort, text, ..
+    } in clues
+    {
         let found = match sort {
-            Sort::Number | Sort::Email => index.unlinked(Lookup::Phrase(text)),
-            Sort::Phone => index.unlinked(Lookup::Phone(text)),
-            Sort::Name => index.unlinked(Lookup::Words(text)),
-            Sort::Postcode => continue,
+            ClueKind::Number | ClueKind::Email => index.find_unlinked(Lookup::Phrase(text)),
+            ClueKind::Phone => index.find_unlinked(Lookup::Phone(text)),
+            ClueKind::Name => index.find_unlinked(Lookup::Words(text)),
+            ClueKind::Postcode => continue,
         };
         records.extend(found);
 
         // A common name has more records than one look-up returns.
-        if *sort == Sort::Name {
-            let postcodes = clues.iter().filter(|clue| clue.sort == Sort::Postcode);
+        if *sort == ClueKind::Name {
+            let postcodes = clues.iter().filter(|clue| clue.kind == ClueKind::Postcode);
             for postcode in postcodes.take(2) {
                 let words = format!("{} {text}", postcode.text);
-                records.extend(index.unlinked(Lookup::Words(&words)));
+                records.extend(index.find_unlinked(Lookup::Words(&words)));
             }
         }
     }
@@ -225,11 +237,11 @@ fn candidates(index: &Index, clues: &[Clue]) -> BTreeSet<String> {
 }
 
 /// What a record has in common with the asker, strongest first.
-fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
-    let record = RecordTexts(texts(fields).collect());
+fn collect_evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
+    let record = RecordTexts(field_texts(fields).collect());
     let postcodes = record.values_of(&["postcode", "postal", "zip"]);
     let is_same_postcode =
-        |clue: &&Clue| clue.sort == Sort::Postcode && postcodes.contains(&clue.text.trim());
+        |clue: &&Clue| clue.kind == ClueKind::Postcode && postcodes.contains(&clue.text.trim());
 
     // For each likeness, whether all clues that show it are the asker's own word.
     let mut likenesses: BTreeMap<SameWord, bool> = BTreeMap::new();
@@ -238,13 +250,13 @@ fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
         let Some(same) = record.likeness(clue) else {
             continue;
         };
-        add(same, clue.is_own_word);
+        add(same, clue.is_self_reported);
 
         if same == SameWord::Name {
             for postcode in clues.iter().filter(is_same_postcode) {
                 add(
                     SameWord::NameAndPostcode,
-                    clue.is_own_word || postcode.is_own_word,
+                    clue.is_self_reported || postcode.is_self_reported,
                 );
             }
         }
@@ -292,13 +304,13 @@ impl RecordTexts<'_> {
     /// What the record has in common with one clue. A postcode alone shows nothing.
     fn likeness(&self, clue: &Clue) -> Option<SameWord> {
         let text = clue.text.trim();
-        match clue.sort {
-            Sort::Number if self.values_of(&NUMBER_FIELDS).contains(&text) => {
+        match clue.kind {
+            ClueKind::Number if self.values_of(&NUMBER_FIELDS).contains(&text) => {
                 Some(SameWord::Number)
             }
-            Sort::Email if self.has_email(text) => Some(SameWord::Email),
-            Sort::Phone if self.has_phone(text) => Some(SameWord::Phone),
-            Sort::Name => self.name_likeness(&clue.text),
+            ClueKind::Email if self.has_email(text) => Some(SameWord::Email),
+            ClueKind::Phone if self.has_phone(text) => Some(SameWord::Phone),
+            ClueKind::Name => self.name_likeness(&clue.text),
             _ => None,
         }
     }

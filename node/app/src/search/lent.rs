@@ -12,7 +12,7 @@ use allod_protocol::{
     peer::relationship::Relationship,
     sharing::reading::{self, ReadOutcome},
     step::{
-        command::{self, FieldView, Page, Why},
+        command::{self, FieldView, Page, ReadContext},
         tx::{StepResult, Tx},
     },
 };
@@ -37,8 +37,8 @@ type Matches = Vec<(usize, FieldPath)>;
 
 impl LentSearch {
     /// Returns the matches of one page, and the next cursor.
-    fn page(self, tx: &mut Tx<'_>) -> StepResult<(Matches, Option<String>)> {
-        let peer = Relationship::named(tx, &self.peer)?;
+    fn search_page(self, tx: &mut Tx<'_>) -> StepResult<(Matches, Option<String>)> {
+        let peer = Relationship::resolve(tx, &self.peer)?;
         let purpose = self.purpose.as_ref();
         let page = Page {
             limit: RECORDS_PER_STEP,
@@ -61,7 +61,7 @@ impl LentSearch {
                 };
 
                 let text = key(&view.value.to_string());
-                if view.value.kind_of() != Type::Bytes && matches_query(&text, &query) {
+                if view.value.value_type() != Type::Bytes && matches_query(&text, &query) {
                     found.push((text.len(), path));
                 }
             }
@@ -70,7 +70,7 @@ impl LentSearch {
     }
 
     /// Some of the values that match, shortest first, and whether more follow.
-    pub async fn read(
+    pub async fn run(
         mut self,
         api: &Api,
         skip: usize,
@@ -79,7 +79,7 @@ impl LentSearch {
         let mut found = Vec::new();
         loop {
             let search = self.clone();
-            let (more, next) = api.step(|tx| search.page(tx)).await?;
+            let (more, next) = api.step(|tx| search.search_page(tx)).await?;
             found.extend(more);
             self.after = next;
             if self.after.is_none() {
@@ -95,7 +95,7 @@ impl LentSearch {
             .take(limit)
             .map(|(_, path)| Path::Field(path))
             .collect();
-        let why = Why {
+        let why = ReadContext {
             purpose: self.purpose,
             reason: String::new(),
         };

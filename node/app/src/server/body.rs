@@ -18,24 +18,24 @@ use http_body_util::BodyExt;
 use tower::ServiceExt;
 use zeroize::Zeroizing;
 
-use super::{errors::ApiError, input::Whole};
+use super::{errors::ApiError, input::BufferedBody};
 
-/// Passes a request to the router, with its body as the extension [`Whole`].
+/// Passes a request to the router, with its body as the extension [`BufferedBody`].
 ///
 /// `too_slow` starts the timer for the body, and again for each chunk of a file.
-pub async fn answer<F: Future<Output = Failure>>(
+pub async fn read_body_and_route<F: Future<Output = Failure>>(
     request: Request,
     router: Router,
     file_max_bytes: usize,
     too_slow: impl Fn() -> F,
 ) -> Response {
     let (mut parts, body) = request.into_parts();
-    let bytes = match read(&parts, body, file_max_bytes, too_slow).await {
+    let bytes = match read_body(&parts, body, file_max_bytes, too_slow).await {
         Ok(bytes) => bytes,
         // The rest of the body is not read, so the connection must end.
         Err(failure) => return ([(CONNECTION, "close")], ApiError(failure)).into_response(),
     };
-    parts.extensions.insert(Whole(Arc::new(bytes)));
+    parts.extensions.insert(BufferedBody(Arc::new(bytes)));
     let Ok(response) = router
         .oneshot(Request::from_parts(parts, Body::empty()))
         .await;
@@ -43,7 +43,7 @@ pub async fn answer<F: Future<Output = Failure>>(
 }
 
 /// Reads the whole body, within its size and time limits.
-async fn read<F: Future<Output = Failure>>(
+async fn read_body<F: Future<Output = Failure>>(
     parts: &Parts,
     mut body: Body,
     file_max_bytes: usize,
@@ -109,5 +109,5 @@ fn is_upload(parts: &Parts) -> bool {
     ];
     uploads
         .iter()
-        .any(|route| route.is(parts.method.as_str(), parts.uri.path()))
+        .any(|route| route.matches(parts.method.as_str(), parts.uri.path()))
 }

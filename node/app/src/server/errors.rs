@@ -30,7 +30,7 @@ impl IntoResponse for ApiError {
         let status = match self.0.id {
             "node-no-method" => StatusCode::METHOD_NOT_ALLOWED,
             "node-too-slow" => StatusCode::REQUEST_TIMEOUT,
-            _ => allod_messages::failure::status(self.0.code),
+            _ => allod_messages::failure::http_status(self.0.code),
         };
         // The failure is attached, so that the gateway can rewrite the response.
         let body = Json(error_json(&self.0));
@@ -39,7 +39,7 @@ impl IntoResponse for ApiError {
 }
 
 /// The failure for a part of this program that broke, which no caller can cause.
-pub fn internal(part: &'static str) -> Failure {
+pub fn internal_failure(part: &'static str) -> Failure {
     NodeRefusal::Internal {
         what: format!("\"{part}\" failed"),
     }
@@ -47,7 +47,7 @@ pub fn internal(part: &'static str) -> Failure {
 }
 
 /// Reads a time in RFC 3339.
-pub fn read_time(text: &str) -> Result<Timestamp, Failure> {
+pub fn parse_timestamp(text: &str) -> Result<Timestamp, Failure> {
     let moment = Moment::parse(text).ok_or_else(|| NodeRefusal::BadTime {
         text: text.chars().take(64).collect(),
     })?;
@@ -58,12 +58,12 @@ pub fn read_time(text: &str) -> Result<Timestamp, Failure> {
 }
 
 /// Reads a time that a request may leave out.
-pub fn read_optional_time(
+pub fn parse_optional_timestamp(
     member: &Option<OrText<Timestamp>>,
 ) -> Result<Option<Timestamp>, Failure> {
     match member {
         None => Ok(None),
         Some(OrText::Value(time)) => Ok(Some(*time)),
-        Some(OrText::Text(text)) => read_time(text).map(Some),
+        Some(OrText::Text(text)) => parse_timestamp(text).map(Some),
     }
 }

@@ -12,7 +12,7 @@ use allod_protocol::{
         path::{Kind, Path, Selector},
         time::Timestamp,
     },
-    step::command::{AskView, FieldView, Missing},
+    step::command::{AskView, FieldView, OnMissingField},
 };
 
 use super::Api;
@@ -21,7 +21,7 @@ type Outcome<'a, T = ()> = BoxFuture<'a, Result<T, Failure>>;
 type Hook<In, Out = ()> = for<'a> fn(&'a Api, &'a In) -> Outcome<'a, Out>;
 type PreviewHook<In> =
     for<'a> fn(&'a Api, In, &'a [Selector], &'a mut Vec<FieldView>) -> Outcome<'a>;
-type ListRightsHook = fn(&Api, rights::List) -> Outcome<'_, Items<RequestJson>>;
+type ListRightsHook = fn(&Api, rights::ListRequests) -> Outcome<'_, Items<RequestJson>>;
 type BackupHook = fn(&Api) -> BoxFuture<'_, Option<Timestamp>>;
 type DialHook = fn(&Api, Vec<String>) -> BoxFuture<'_, ()>;
 type AskHook = for<'a> fn(&'a Api, &'a AskView, &'a mut AskDetailJson) -> Outcome<'a>;
@@ -34,7 +34,7 @@ pub struct Hooks {
     /// Lists the versions of a path instead of the engine, if its values are not stored.
     pub history: Option<Hook<str, Option<Vec<FieldView>>>>,
     /// Adds the values that are not stored to a preview.
-    pub preview: Option<PreviewHook<Missing>>,
+    pub preview: Option<PreviewHook<OnMissingField>>,
     /// Replaces those values by the ones that a peer holds.
     pub preview_as_lent: Option<PreviewHook<String>>,
     /// Supplies those values to a command that lends.
@@ -50,7 +50,7 @@ pub struct Hooks {
     /// Runs before the addresses of an invitation that the user entered are dialled.
     pub before_dialling: Option<DialHook>,
     /// Whether none of a peer's addresses leads to another machine.
-    pub only_here: Option<fn(&[String]) -> bool>,
+    pub are_addresses_local: Option<fn(&[String]) -> bool>,
     /// Turns any name of a peer into its petname, or refuses a name that could also mean another
     /// company.
     pub petname: Option<Hook<str, String>>,

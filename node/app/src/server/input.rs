@@ -36,21 +36,21 @@ use zeroize::Zeroizing;
 
 use super::{
     Api, ApiError,
-    document::{Entry, QueryField},
-    shown,
+    openapi::{OperationEntry, QueryField},
+    path_excerpt,
 };
 
 /// The complete body of a request.
 #[derive(Clone)]
-pub struct Whole(pub Arc<Zeroizing<Vec<u8>>>);
+pub struct BufferedBody(pub Arc<Zeroizing<Vec<u8>>>);
 
-impl AsRef<[u8]> for Whole {
+impl AsRef<[u8]> for BufferedBody {
     fn as_ref(&self) -> &[u8] {
         &self.0
     }
 }
 
-impl<S: Sync> FromRequestParts<S> for Whole {
+impl<S: Sync> FromRequestParts<S> for BufferedBody {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
@@ -63,8 +63,11 @@ impl<S: Sync> FromRequestParts<S> for Whole {
 }
 
 /// Reads an operation from the URL and the body. An empty body is an empty object.
-pub(super) fn operation<O: Operation>(request: &mut Parts, entry: &Entry) -> Result<O, Failure> {
-    let (parts, fields) = encoded(request, entry)?;
+pub(super) fn parse_operation<O: Operation>(
+    request: &mut Parts,
+    entry: &OperationEntry,
+) -> Result<O, Failure> {
+    let (parts, fields) = split_request(request, entry)?;
     let mut operation: O = serde_json::from_slice(fields.as_ref()).map_err(bad_body)?;
     for (field, part) in operation.parts_mut().into_iter().zip(parts) {
         *field = part;
@@ -81,27 +84,30 @@ fn bad_body(error: serde_json::Error) -> Failure {
 }
 
 /// Reads an operation for a layer in front of its handler.
-pub fn peek<O: Operation>(request: &Parts) -> Result<O, Failure> {
+pub fn peek_operation<O: Operation>(request: &Parts) -> Result<O, Failure> {
     // An entry is made from the operation's schema, which is too slow to build for each request.
-    static ENTRIES: Mutex<BTreeMap<TypeId, Arc<Entry>>> = Mutex::new(BTreeMap::new());
+    static ENTRIES: Mutex<BTreeMap<TypeId, Arc<OperationEntry>>> = Mutex::new(BTreeMap::new());
     let entry = Arc::clone(
         locked(&ENTRIES)
             .entry(TypeId::of::<O>())
-            .or_insert_with(|| Entry::of::<O>("", "").into()),
+            .or_insert_with(|| OperationEntry::for_operation::<O>("", "").into()),
     );
-    operation(&mut request.clone(), &entry)
+    parse_operation(&mut request.clone(), &entry)
 }
 
 /// Refuses each query parameter that its operation does not have.
-pub fn enforced(router: Router<Api>, entries: &[Arc<Entry>]) -> Router<Api> {
+pub fn reject_unknown_parameters(
+    router: Router<Api>,
+    entries: &[Arc<OperationEntry>],
+) -> Router<Api> {
     router.route_layer(middleware::map_request_with_state(
         Arc::from(entries),
-        only_known,
+        check_parameters,
     ))
 }
 
-async fn only_known(
-    State(entries): State<Arc<[Arc<Entry>]>>,
+async fn check_parameters(
+    State(entries): State<Arc<[Arc<OperationEntry>]>>,
     path: MatchedPath,
     Parameters(given): Parameters,
     request: Request,
@@ -114,7 +120,7 @@ async fn only_known(
     let is_known = |name| {
         entries
             .iter()
-            .any(|entry| entry.route.is(method, path.as_str()) && entry.has_parameter(name))
+            .any(|entry| entry.route.matches(method, path.as_str()) && entry.has_parameter(name))
     };
     match given.iter().find(|(name, _)| !is_known(name)) {
         Some((name, _)) => Err(bad_parameter(name, "is none of this route's").into()),
@@ -123,23 +129,26 @@ async fn only_known(
 }
 
 /// Reads a cursor that is the number of rows to skip.
-pub fn rows_to_skip(after: Option<&str>) -> Result<u32, Failure> {
+pub fn parse_offset(after: Option<&str>) -> Result<u32, Failure> {
     after
         .map_or(Ok(0), str::parse)
         .map_err(|_| bad_parameter("after", "is not a cursor"))
 }
 
 /// The parts of an operation's URL, and its other fields as a JSON object.
-fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), Failure> {
+fn split_request(
+    request: &mut Parts,
+    entry: &OperationEntry,
+) -> Result<(Vec<String>, BufferedBody), Failure> {
     // Escaped bytes that are not UTF-8 name nothing.
     let segments = RawPathParams::from_request_parts(request, &())
         .now_or_never()
         .and_then(Result::ok);
     let segments = segments.ok_or_else(|| NodeRefusal::NoRoute {
-        path: shown(&request.uri),
+        path: path_excerpt(&request.uri),
     })?;
 
-    let query = Parameters::of(&request.uri)?;
+    let query = Parameters::from_uri(&request.uri)?;
     let mut parts = Vec::new();
     for name in entry.route.parts {
         match segments.iter().find(|(segment, _)| segment == name) {
@@ -148,7 +157,7 @@ fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), F
         }
     }
 
-    let body = request.extensions.remove::<Whole>();
+    let body = request.extensions.remove::<BufferedBody>();
     let fields = match body {
         Some(body) if entry.has_body && !body.0.trim_ascii().is_empty() => require_object(body)?,
         _ => query.to_json_body(&entry.query)?,
@@ -157,7 +166,7 @@ fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), F
 }
 
 /// Refuses a body that is not a JSON object, since Serde would also read a struct from an array.
-fn require_object(body: Whole) -> Result<Whole, Failure> {
+fn require_object(body: BufferedBody) -> Result<BufferedBody, Failure> {
     if !body.0.trim_ascii().starts_with(b"{") {
         return Err(NodeRefusal::BadBody {
             why: "expected an object".to_owned(),
@@ -168,7 +177,7 @@ fn require_object(body: Whole) -> Result<Whole, Failure> {
 }
 
 /// The page of a listing that a request names.
-pub fn page(limit: Option<usize>, after: Option<String>) -> Result<Page, Failure> {
+pub fn parse_page(limit: Option<usize>, after: Option<String>) -> Result<Page, Failure> {
     let limit = limit.unwrap_or(PAGE_DEFAULT);
     if !(1..=PAGE_MAX).contains(&limit) {
         return Err(bad_parameter(
@@ -188,13 +197,13 @@ impl<S: Sync> FromRequestParts<S> for Parameters {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
-        Ok(Self::of(&parts.uri)?)
+        Ok(Self::from_uri(&parts.uri)?)
     }
 }
 
 impl Parameters {
     /// Parses the query of a URI.
-    pub fn of(uri: &Uri) -> Result<Self, Failure> {
+    pub fn from_uri(uri: &Uri) -> Result<Self, Failure> {
         match Query::try_from_uri(uri) {
             Ok(Query(pairs)) => Ok(Self(pairs)),
             Err(error) => Err(bad_parameter("?", &error.body_text())),
@@ -202,19 +211,19 @@ impl Parameters {
     }
 
     /// These fields of an operation as a JSON object, so that a query is parsed like a body.
-    fn to_json_body(&self, fields: &[QueryField]) -> Result<Whole, Failure> {
+    fn to_json_body(&self, fields: &[QueryField]) -> Result<BufferedBody, Failure> {
         let mut object = Map::new();
         for field in fields {
-            if let Some(value) = self.field(field)? {
+            if let Some(value) = self.field_value(field)? {
                 object.insert(field.name.clone(), value);
             }
         }
         let json = Value::Object(object).to_string();
-        Ok(Whole(Arc::new(json.into_bytes().into())))
+        Ok(BufferedBody(Arc::new(json.into_bytes().into())))
     }
 
     /// One field of an operation, as the JSON value that its schema asks for.
-    fn field(&self, field: &QueryField) -> Result<Option<Value>, Failure> {
+    fn field_value(&self, field: &QueryField) -> Result<Option<Value>, Failure> {
         let QueryField {
             name,
             schema,
@@ -226,10 +235,10 @@ impl Parameters {
             _ => "a number",
         };
         let value = match schema["type"].as_str() {
-            Some("boolean") => self.read(name, "true or false")?.map(Value::Bool),
-            Some("integer") => self.read::<u64>(name, expected_number)?.map(Value::from),
+            Some("boolean") => self.parse(name, "true or false")?.map(Value::Bool),
+            Some("integer") => self.parse::<u64>(name, expected_number)?.map(Value::from),
             Some("array") => Some(self.all(name).into()),
-            _ => self.one(name)?.map(Value::String),
+            _ => self.optional(name)?.map(Value::String),
         };
 
         match (value, schema["enum"].as_array()) {
@@ -255,7 +264,7 @@ impl Parameters {
     }
 
     /// Parses a parameter that may occur only once. `expected` describes its type in the error.
-    pub fn read<T: FromStr>(&self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
+    pub fn parse<T: FromStr>(&self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
         match &self.all(name)[..] {
             [] => Ok(None),
             [text] => text
@@ -267,20 +276,20 @@ impl Parameters {
     }
 
     /// Returns a parameter that may occur only once. An empty one counts as absent.
-    fn one(&self, name: &str) -> Result<Option<String>, Failure> {
+    fn optional(&self, name: &str) -> Result<Option<String>, Failure> {
         Ok(self
-            .read::<String>(name, "a text")?
+            .parse::<String>(name, "a text")?
             .filter(|value| !value.is_empty()))
     }
 
     fn required(&self, name: &str) -> Result<String, Failure> {
-        self.one(name)?
+        self.optional(name)?
             .ok_or_else(|| bad_parameter(name, "is missing"))
     }
 
     /// The page of a listing that `limit` and `after` name.
     pub fn page(&self) -> Result<Page, Failure> {
-        page(self.read("limit", "a number")?, self.one("after")?)
+        parse_page(self.parse("limit", "a number")?, self.optional("after")?)
     }
 }
 
@@ -293,19 +302,19 @@ pub fn bad_parameter(name: &str, why: &str) -> Failure {
     .into()
 }
 
-fn parsed<T: FromStr<Err = PathError>>(text: &str) -> Result<T, Failure> {
+fn parse_as<T: FromStr<Err = PathError>>(text: &str) -> Result<T, Failure> {
     text.parse()
         .map_err(|error| Refusal::bad_path(text, &error).into())
 }
 
 /// Parses the path of a record or of a field.
-pub fn path(text: &str) -> Result<Path, Failure> {
-    parsed(text)
+pub fn parse_path(text: &str) -> Result<Path, Failure> {
+    parse_as(text)
 }
 
 /// Parses the path of a field, and refuses that of a record.
-pub fn field_path(text: &str) -> Result<FieldPath, Failure> {
-    match path(text)? {
+pub fn parse_field_path(text: &str) -> Result<FieldPath, Failure> {
+    match parse_path(text)? {
         Path::Field(path) => Ok(path),
         Path::Record(_) => Err(Refusal::NeedsField {
             path: text.to_owned(),
@@ -314,16 +323,16 @@ pub fn field_path(text: &str) -> Result<FieldPath, Failure> {
     }
 }
 
-pub fn record_path(text: &str) -> Result<RecordPath, Failure> {
-    parsed(text)
+pub fn parse_record_path(text: &str) -> Result<RecordPath, Failure> {
+    parse_as(text)
 }
 
-pub fn selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
-    texts.iter().map(|text| parsed(text)).collect()
+pub fn parse_selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
+    texts.iter().map(|text| parse_as(text)).collect()
 }
 
 /// Parses a purpose. The refusal of an unknown one suggests the nearest.
-pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {
+pub fn parse_purpose(word: &str) -> Result<Purpose, Failure> {
     Purpose::parse(word).map_err(|nearest| {
         Refusal::UnknownPurpose {
             word: word.chars().take(64).collect(),
@@ -333,33 +342,33 @@ pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {
     })
 }
 
-/// The purpose that a request names, or the refusal of [`read_purpose`].
+/// The purpose that a request names, or the refusal of [`parse_purpose`].
 pub fn require_purpose(member: &OrText<Purpose>) -> Result<Purpose, Failure> {
     match member {
         OrText::Value(purpose) => Ok(purpose.clone()),
-        OrText::Text(text) => read_purpose(text),
+        OrText::Text(text) => parse_purpose(text),
     }
 }
 
 /// The mode that a request names. An unknown word is refused.
-pub fn read_mode(word: &Word<Mode>) -> Result<Mode, Failure> {
+pub fn require_mode(word: &Word<Mode>) -> Result<Mode, Failure> {
     word.known()
         .ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
 }
 
 /// Reads the mode for these selectors. For computed answers alone it is `once`, and no other can be
 /// named.
-pub fn read_mode_for(
+pub fn require_mode_for(
     word: Option<&Word<Mode>>,
     selectors: [&[Selector]; 2],
 ) -> Result<Mode, Failure> {
-    let usual = Mode::usual_for(selectors.into_iter().flatten());
-    match word.map_or(Ok(usual), read_mode)? {
+    let usual = Mode::default_for(selectors.into_iter().flatten());
+    match word.map_or(Ok(usual), require_mode)? {
         mode if usual == Mode::Once && mode != usual => Err(Refusal::AnswersOnce {}.into()),
         mode => Ok(mode),
     }
 }
 
-pub fn read_kind(text: &str) -> Result<Kind, Failure> {
+pub fn parse_kind(text: &str) -> Result<Kind, Failure> {
     Kind::parse(text).map_err(|error| Refusal::bad_path(text, &error).into())
 }

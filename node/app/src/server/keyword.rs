@@ -35,12 +35,12 @@ pub enum Keyword {
 /// The schema that has these keywords.
 pub fn schema_of(keywords: impl IntoIterator<Item = Keyword>) -> Value {
     let mut schema = Value::Null;
-    extend(&mut schema, keywords);
+    add_keywords(&mut schema, keywords);
     schema
 }
 
 /// Adds keywords to a schema, and replaces those that it has.
-pub fn extend(schema: &mut Value, keywords: impl IntoIterator<Item = Keyword>) {
+pub fn add_keywords(schema: &mut Value, keywords: impl IntoIterator<Item = Keyword>) {
     for keyword in keywords {
         if let Value::Object(member) = json!(keyword) {
             for (name, value) in member {

@@ -12,12 +12,14 @@ use allod_api::{
 use allod_formats::import::paper::iban;
 use allod_protocol::{
     model::refusal::Code,
-    sharing::{audit, staff::NameAccounts},
+    sharing::{audit, staff::CheckAccounts},
 };
 use axum::{http::request::Parts, response::Response};
 use serde_json::Value;
 
-use super::{Api, ApiError, Reply, document::Entry, input::Whole, routes::Erased};
+use super::{
+    Api, ApiError, Reply, input::BufferedBody, openapi::OperationEntry, routes::ErasedHandler,
+};
 
 /// The operations that show values of the company's records without reading a record by its path.
 const SHOW_RECORDS: [Route; 4] = [
@@ -33,8 +35,8 @@ const CHANGE_SETTINGS: [Route; 2] = [SetReach::ROUTE, LetOthersReach::ROUTE];
 pub(super) async fn serve(
     mut api: Api,
     parts: Parts,
-    entry: Arc<Entry>,
-    handler: Erased,
+    entry: Arc<OperationEntry>,
+    handler: ErasedHandler,
 ) -> Result<Response, ApiError> {
     let route = entry.route;
     let operation = entry.handler;
@@ -50,7 +52,7 @@ pub(super) async fn serve(
     let was_refused = matches!(&outcome, Err(ApiError(failure)) if failure.code == Code::Forbidden);
     let has_changed = outcome.is_ok() && is_among(&CHANGE_SETTINGS, route);
     if was_refused || has_changed {
-        api.run(audit::Attempted {
+        api.run(audit::RecordAttempt {
             operation: operation.to_owned(),
             was_refused,
         })
@@ -63,13 +65,13 @@ pub(super) async fn serve(
 /// may not name.
 async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
     if is_among(&SHOW_RECORDS, route) {
-        api.run(audit::Viewed(vec![None])).await?;
+        api.run(audit::RecordView(vec![None])).await?;
     }
 
     if route.is_upload {
         return Ok(());
     }
-    let body = request.extensions.get::<Whole>();
+    let body = request.extensions.get::<BufferedBody>();
     // The handler refuses a body that is not JSON.
     let Some(Ok(body)) = body.map(|body| serde_json::from_slice::<Value>(body.as_ref())) else {
         return Ok(());
@@ -77,7 +79,7 @@ async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
 
     let accounts = accounts_in(&body);
     if !accounts.is_empty() {
-        api.run(NameAccounts(accounts)).await?;
+        api.run(CheckAccounts(accounts)).await?;
     }
     Ok(())
 }
@@ -85,7 +87,7 @@ async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
 fn is_among(routes: &[Route], route: Route) -> bool {
     routes
         .iter()
-        .any(|listed| listed.is(route.method, route.path))
+        .any(|listed| listed.matches(route.method, route.path))
 }
 
 /// The IBANs in all texts of a request, such as an invoice's account, its note, or a message.

@@ -18,7 +18,7 @@ use axum::{
 use futures::future::BoxFuture;
 use serde::Serialize;
 
-use super::{Api, ApiError, document::Entry, input};
+use super::{Api, ApiError, input, openapi::OperationEntry};
 
 /// The result of a handler.
 pub type Reply<T> = Result<T, Failure>;
@@ -51,7 +51,7 @@ where
 #[derive(Default)]
 pub struct Routes {
     pub router: Router<Api>,
-    pub entries: Vec<Arc<Entry>>,
+    pub entries: Vec<Arc<OperationEntry>>,
 }
 
 impl Routes {
@@ -63,7 +63,10 @@ impl Routes {
         name: &'static str,
         handler: impl Handler<O, X>,
     ) -> Self {
-        self.with_erased(Entry::of::<O>(tag, name), handler.erase())
+        self.with_erased(
+            OperationEntry::for_operation::<O>(tag, name),
+            handler.erase(),
+        )
     }
 
     #[must_use]
@@ -74,7 +77,7 @@ impl Routes {
         }
     }
 
-    fn with_erased(mut self, entry: Entry, handler: Erased) -> Self {
+    fn with_erased(mut self, entry: OperationEntry, handler: ErasedHandler) -> Self {
         let route = entry.route;
         let entry = Arc::new(entry);
         let method = route
@@ -107,8 +110,10 @@ impl<const N: usize> From<[Self; N]> for Routes {
 }
 
 /// The one type of all handlers, because axum compiles a tower of services for each type.
-pub(super) type Erased = Arc<
-    dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Result<Response, ApiError>> + Send + Sync,
+pub(super) type ErasedHandler = Arc<
+    dyn Fn(Api, Parts, Arc<OperationEntry>) -> BoxFuture<'static, Result<Response, ApiError>>
+        + Send
+        + Sync,
 >;
 
 /// A function that answers the operation `O`.
@@ -119,7 +124,7 @@ pub(super) type Erased = Arc<
 )]
 pub trait Handler<O, Extractors> {
     /// Boxes the function, together with the parsing of its request.
-    fn erase(self) -> Erased;
+    fn erase(self) -> ErasedHandler;
 }
 
 /// Implements [`Handler`] for functions that take these extractors before their operation.
@@ -129,10 +134,10 @@ macro_rules! handler {
         where
             F: Fn(Api, $($extractor,)* O) -> R + Copy + Send + Sync + 'static,
             R: Future<Output = Reply<A>> + Send,
-            A: Answers<O::Answer>,
+            A: IntoAnswer<O::Answer>,
             $($extractor: FromRequestParts<Api> + Send,)*
         {
-            fn erase(self) -> Erased {
+            fn erase(self) -> ErasedHandler {
                 Arc::new(move |api, mut parts, entry| {
                     Box::pin(async move {
                         $(
@@ -142,7 +147,7 @@ macro_rules! handler {
                                 Err(rejection) => return Ok(rejection.into_response()),
                             };
                         )*
-                        let operation = input::operation(&mut parts, &entry)?;
+                        let operation = input::parse_operation(&mut parts, &entry)?;
                         drop(parts);
                         Ok(self(api, $($extracted,)* operation).await?.respond())
                     })
@@ -159,24 +164,24 @@ handler!(first: First, second: Second);
 #[diagnostic::on_unimplemented(
     message = "the handler returns `{Self}`, but its operation answers `{A}`"
 )]
-pub trait Answers<A> {
+pub trait IntoAnswer<A> {
     fn respond(self) -> Response;
 }
 
-impl<A: Serialize> Answers<A> for A {
+impl<A: Serialize> IntoAnswer<A> for A {
     fn respond(self) -> Response {
         Json(self).into_response()
     }
 }
 
-impl Answers<Raw> for Response {
+impl IntoAnswer<Raw> for Response {
     fn respond(self) -> Response {
         self
     }
 }
 
 /// One shard's page is a whole company's page from which no shard is missing.
-impl<T: Serialize> Answers<MergedItems<T>> for Items<T> {
+impl<T: Serialize> IntoAnswer<MergedItems<T>> for Items<T> {
     fn respond(self) -> Response {
         Json(self).into_response()
     }

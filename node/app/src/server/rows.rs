@@ -17,11 +17,11 @@ use sha2::{Digest, Sha256};
 
 use super::Api;
 
-type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> StepResult<T> + Send + Sync>;
+type StepFn<T> = Box<dyn FnOnce(&mut Tx<'_>) -> StepResult<T> + Send + Sync>;
 
 /// A task of the engine that runs a closure.
 #[derive(Debug)]
-struct Step<T>(Opaque<Work<T>>);
+struct ClosureTask<T>(Opaque<StepFn<T>>);
 
 /// Prints nothing of what it holds.
 struct Opaque<T>(T);
@@ -32,7 +32,7 @@ impl<T> std::fmt::Debug for Opaque<T> {
     }
 }
 
-impl<T: Output> Task for Step<T> {
+impl<T: Output> Task for ClosureTask<T> {
     type Output = T;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<T> {
@@ -42,7 +42,7 @@ impl<T: Output> Task for Step<T> {
 }
 
 /// A row that exists once in a home. It has its default value until it is written.
-pub trait Row: Coded + Default + Clone + PartialEq + Send + Sync + 'static {
+pub trait SingletonRow: Coded + Default + Clone + PartialEq + Send + Sync + 'static {
     const NAME: &'static str;
 }
 
@@ -57,12 +57,12 @@ enum OldBytes {
 
 impl Api {
     /// Loads a row, or its default if it was never written.
-    pub async fn row<R: Row>(&self) -> Result<R, Failure> {
+    pub async fn load_row<R: SingletonRow>(&self) -> Result<R, Failure> {
         self.change_row(|_| {}).await
     }
 
     /// Changes a row in one durable step, and returns it as it was before.
-    pub async fn change_row<R: Row>(
+    pub async fn change_row<R: SingletonRow>(
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
     ) -> Result<R, Failure> {
@@ -70,14 +70,14 @@ impl Api {
     }
 
     /// Changes a row to remove something private, which then goes from the store's old bytes too.
-    pub async fn shred_in_row<R: Row>(
+    pub async fn shred_in_row<R: SingletonRow>(
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
     ) -> Result<(), Failure> {
         self.write_row(change, OldBytes::Shred).await.map(drop)
     }
 
-    async fn write_row<R: Row>(
+    async fn write_row<R: SingletonRow>(
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
         old_bytes: OldBytes,
@@ -90,7 +90,7 @@ impl Api {
             if row != before {
                 tx.put(&key, &row);
                 if old_bytes == OldBytes::Shred {
-                    Job::reseal(tx, key.bucket())?;
+                    Job::schedule_reseal(tx, key.bucket())?;
                 }
             }
             Ok(before)
@@ -103,7 +103,7 @@ impl Api {
         &self,
         work: impl FnOnce(&mut Tx<'_>) -> StepResult<T> + Send + Sync + 'static,
     ) -> Result<T, Failure> {
-        let task = Step(Opaque(Box::new(|tx| work(tx).map(Opaque))));
+        let task = ClosureTask(Opaque(Box::new(|tx| work(tx).map(Opaque))));
         let Opaque(output) = self.output(task).await?;
         Ok(output)
     }
@@ -111,7 +111,7 @@ impl Api {
 
 /// A short digest that is the same in every version, for rows that only need to recognise
 /// something.
-pub fn fingerprint(bytes: &[u8]) -> u64 {
+pub fn short_digest(bytes: &[u8]) -> u64 {
     let digest = Sha256::digest(bytes);
     digest
         .iter()

@@ -1,11 +1,11 @@
 //! Renders a receipt as JSON-LD, following ISO/IEC TS 27560 with the DPV 2.3 vocabulary.
 
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use allod_messages::{Facts, Lang, Messages};
 use allod_protocol::{
     model::path::Selector,
     sharing::{
-        agreement::texts,
+        agreement::find_texts,
         grant::hex,
         terms,
         terms::{DomainSignature, receipt, receipt::Receipt},
@@ -83,7 +83,7 @@ struct Sentence<'r> {
     text: &'r str,
 }
 
-fn context() -> Value {
+fn json_ld_context() -> Value {
     let mut context = json!({
         "@version": 1.1,
         "allod": "urn:allod:receipt:1#",
@@ -101,7 +101,7 @@ fn context() -> Value {
 }
 
 /// A message in English and in French, as JSON-LD's strings with a language.
-fn in_both(id: &str, facts: &Facts) -> [Value; 2] {
+fn in_both_languages(id: &str, facts: &Facts) -> [Value; 2] {
     [Lang::English, Lang::French].map(|lang| {
         let text = Messages::of(lang).text(msg!(id, ..facts));
         json!({ "@language": lang.as_str(), "@value": text })
@@ -115,7 +115,7 @@ const SIDES: [&str; 2] = ["person", "company"];
 fn signatures(receipt: &Receipt) -> Vec<Signature> {
     let mut signatures = negotiation_signatures(receipt);
 
-    let statement = receipt::statement(&receipt.loan, &receipt.recipients);
+    let statement = receipt::statement(&receipt.grant, &receipt.recipients);
     for (side, signature) in receipt.signatures.iter().enumerate() {
         if let Some(signature) = signature {
             signatures.push(Signature::new(
@@ -170,8 +170,8 @@ fn negotiation_signatures(receipt: &Receipt) -> Vec<Signature> {
 }
 
 /// The agreement under which the grant was made, with its clauses.
-fn agreement(receipt: &Receipt) -> Value {
-    let hash = hex(&receipt.loan.agreement);
+fn agreement_json(receipt: &Receipt) -> Value {
+    let hash = hex(&receipt.grant.agreement);
     let mut agreement = json!({
         "@id": format!("urn:allod:agreement:{hash}"),
         "@type": "dpv:Notice",
@@ -186,7 +186,7 @@ fn agreement(receipt: &Receipt) -> Value {
         let clauses: Vec<Clause> = text.clauses.iter().map(signed_clause).collect();
         agreement["clauses"] = json!(clauses);
     } else {
-        let [english, french] = texts(&receipt.loan.agreement).unwrap_or_default();
+        let [english, french] = find_texts(&receipt.grant.agreement).unwrap_or_default();
         let lines = english.lines().zip(french.lines());
         let clauses: Vec<Clause> = lines
             .map(|(english, french)| built_in_clause(english, french))
@@ -223,14 +223,14 @@ fn built_in_clause<'r>(english: &'r str, french: &'r str) -> Clause<'r> {
 }
 
 /// The receipt as JSON-LD.
-pub fn linked_data(receipt: &Receipt) -> Value {
+pub fn to_json_ld(receipt: &Receipt) -> Value {
     let parties = &receipt.parties;
-    let grant_id = receipt.loan.grant.long();
+    let grant_id = receipt.grant.grant.long();
     let domain = proven_domain(receipt);
     let facts = facts!(domain = domain.unwrap_or_default());
     let notes: Value = note_ids(receipt)
         .into_iter()
-        .flat_map(|id| in_both(id, &facts))
+        .flat_map(|id| in_both_languages(id, &facts))
         .collect();
 
     let subject = json!({
@@ -248,9 +248,9 @@ pub fn linked_data(receipt: &Receipt) -> Value {
         controller["domain"] = domain.into();
     }
 
-    let agreement = agreement(receipt);
+    let agreement = agreement_json(receipt);
     json!({
-        "@context": context(),
+        "@context": json_ld_context(),
         "@id": format!("urn:allod:receipt:{grant_id}"),
         "@type": ["dpv:ConsentReceipt", "dpv:ConsentRecord"],
         "dct:conformsTo": { "@id": "https://w3id.org/dpv/schema/dpv-27560#receipt" },
@@ -297,12 +297,11 @@ fn note_ids(receipt: &Receipt) -> Vec<&'static str> {
 
 /// The grant as a `dpv:Process`: what is lent, to whom, why and for how long.
 fn process_json(receipt: &Receipt, agreement_id: &Value, facts: &Facts) -> Value {
-    let grant = &receipt.loan;
+    let grant = &receipt.grant;
     let person = key_urn(&receipt.parties.person.key);
     let company = key_urn(&receipt.parties.company.key);
-    let date_time = |at| json!({ "@type": "xsd:dateTime", "@value": known_time(at) });
-    let described =
-        |class: &str, id| json!({ "@type": class, "dct:description": in_both(id, facts) });
+    let date_time = |at| json!({ "@type": "xsd:dateTime", "@value": format_sortable(at) });
+    let described = |class: &str, id| json!({ "@type": class, "dct:description": in_both_languages(id, facts) });
 
     let mut recipients = vec![json!({ "@id": company })];
     for recipient in &receipt.recipients {

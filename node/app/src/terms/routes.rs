@@ -4,18 +4,18 @@
 use allod_api::{
     AcceptTerms, AddTerms, AgreementJson, AnswerProposal, Items, ListAgreements, ListProposals,
     ListTerms, ProposalJson, ProposeTerms, SetDefaultTerms, ShowLoanTerms, ShowProposal,
-    ShowReceipt, ShowTerms, TermsAnswerWord, TermsChoiceJson, TermsJson, told,
+    ShowReceipt, ShowTerms, TermsAnswerWord, TermsChoiceJson, TermsJson, deliveries_json,
 };
 use allod_messages::{Lang, terms::title};
 use allod_protocol::{
     sharing::{
         terms,
         terms::{
-            Response, View,
-            choice::{Choose, Loan},
-            receipt::Issue,
+            ProposalView, Response,
+            choice::{ChooseTerms, PlannedGrant},
+            receipt::IssueReceipt,
             sets,
-            sets::Sets,
+            sets::SetsTask,
         },
     },
     step::command::Answer,
@@ -24,13 +24,13 @@ use serde_json::Value;
 
 use super::receipt;
 use crate::{
-    peers::petname,
+    peers::resolve_petname,
     server::{
         Api, Reply, Routes, bad_parameter,
-        input::{page, require_purpose},
-        read_optional_time,
+        input::{parse_page, require_purpose},
+        parse_optional_timestamp,
     },
-    shards::Others,
+    shards::OtherShards,
 };
 
 pub fn routes() -> Routes {
@@ -54,7 +54,7 @@ pub fn routes() -> Routes {
 }
 
 /// Runs a command about sets of terms, and returns the sets that it is about.
-async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
+async fn run_sets_command(api: &Api, task: SetsTask) -> Reply<Items<TermsJson>> {
     let sets = api.output(task).await?.into_iter();
     Ok(sets
         .map(|listed| TermsJson::new(title(&listed.set.name, Lang::English), listed))
@@ -63,95 +63,103 @@ async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
 
 /// Handles `GET /v1/terms`.
 async fn list_terms(api: Api, _: ListTerms) -> Reply<Items<TermsJson>> {
-    run(&api, Sets::List).await
+    run_sets_command(&api, SetsTask::List).await
 }
 
 /// Handles `POST /v1/terms`.
 async fn new_terms(api: Api, request: AddTerms) -> Reply<TermsJson> {
-    let task = Sets::New {
+    let task = SetsTask::New {
         name: request.name,
         clauses: request.clauses,
         replace: request.replace,
     };
-    Ok(run(&api, task).await?.items.remove(0))
+    Ok(run_sets_command(&api, task).await?.items.remove(0))
 }
 
 /// Handles `GET /v1/terms/{name}`.
 pub async fn show_terms(api: Api, ShowTerms { name }: ShowTerms) -> Reply<TermsJson> {
-    Ok(run(&api, Sets::Show(name)).await?.items.remove(0))
+    Ok(run_sets_command(&api, SetsTask::Show(name))
+        .await?
+        .items
+        .remove(0))
 }
 
 /// Handles `POST /v1/terms/{name}/default`.
 async fn default_terms(api: Api, request: SetDefaultTerms) -> Reply<TermsJson> {
-    let task = Sets::Default {
+    let task = SetsTask::Default {
         name: request.name,
         scope: request.scope.unwrap_or_else(|| sets::ALL.to_owned()),
     };
-    Ok(run(&api, task).await?.items.remove(0))
+    Ok(run_sets_command(&api, task).await?.items.remove(0))
 }
 
 /// Handles `POST /v1/accepted-terms`.
 async fn accept_terms(api: Api, request: AcceptTerms) -> Reply<Items<TermsJson>> {
-    run(&api, Sets::Accept(request.terms)).await
+    run_sets_command(&api, SetsTask::Accept(request.terms)).await
 }
 
 /// Reads a proposal again after a step, since the peer's answer can have come with its
 /// acknowledgement.
-async fn sent(api: &Api, (view, deliveries): Answer<View>) -> Reply<ProposalJson> {
-    let current = api.output(terms::Show(view.proposal.shown.long())).await?;
+async fn reload_proposal(
+    api: &Api,
+    (view, deliveries): Answer<ProposalView>,
+) -> Reply<ProposalJson> {
+    let current = api
+        .output(terms::ShowProposal(view.proposal.shown_id.long()))
+        .await?;
     Ok(ProposalJson {
-        told: told(deliveries),
+        told: deliveries_json(deliveries),
         ..current.into()
     })
 }
 
 /// Handles `POST /v1/proposals`.
 async fn propose_terms(api: Api, request: ProposeTerms) -> Reply<ProposalJson> {
-    let until = read_optional_time(&request.until)?;
-    let peer = petname(&api, request.who).await?;
+    let until = parse_optional_timestamp(&request.until)?;
+    let peer = resolve_petname(&api, request.who).await?;
     let propose = terms::Propose {
         peer,
         terms: request.terms,
         until,
     };
-    sent(&api, api.run(propose).await?).await
+    reload_proposal(&api, api.run(propose).await?).await
 }
 
-async fn peer(api: &Api, who: Option<String>) -> Reply<Option<String>> {
+async fn resolve_optional_peer(api: &Api, who: Option<String>) -> Reply<Option<String>> {
     let Some(name) = who else { return Ok(None) };
-    Ok(Some(petname(api, name).await?))
+    Ok(Some(resolve_petname(api, name).await?))
 }
 
 /// Handles `GET /v1/proposals`.
 async fn list_proposals(
     api: Api,
-    others: Others,
+    others: OtherShards,
     request: ListProposals,
 ) -> Reply<Items<ProposalJson>> {
     let state = request.state.map(Into::into);
-    let peer = peer(&api, request.who).await?;
-    let page = page(request.limit, request.after)?;
+    let peer = resolve_optional_peer(&api, request.who).await?;
+    let page = parse_page(request.limit, request.after)?;
 
     // A name is one shard's own.
     let others = if peer.is_some() {
-        Others::default()
+        OtherShards::default()
     } else {
         others
     };
     let own = api
-        .answer(terms::List {
+        .answer(terms::ListProposals {
             peer,
             state,
             page: others.own_page(&page),
         })
         .await?;
     let order = |proposal: &ProposalJson| proposal.at.to_string();
-    Ok(others.merge(&page, own, order).await)
+    Ok(others.merge_pages(&page, own, order).await)
 }
 
 /// Handles `GET /v1/proposals/{id}`.
 async fn show_proposal(api: Api, ShowProposal { id }: ShowProposal) -> Reply<ProposalJson> {
-    Ok(api.output(terms::Show(id)).await?.into())
+    Ok(api.output(terms::ShowProposal(id)).await?.into())
 }
 
 /// Handles `POST /v1/proposals/{id}/answer`.
@@ -172,17 +180,17 @@ async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJso
         id: request.id,
         response,
     };
-    sent(&api, api.run(reply).await?).await
+    reload_proposal(&api, api.run(reply).await?).await
 }
 
 /// Handles `GET /v1/peers/{name}/terms`.
 async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJson> {
-    let loan = Loan::Unasked {
+    let loan = PlannedGrant::Unasked {
         peer: request.name,
         purpose: require_purpose(&request.purpose)?,
     };
-    let choose = Choose {
-        loan,
+    let choose = ChooseTerms {
+        grant: loan,
         named: None,
         propose: false,
     };
@@ -191,11 +199,11 @@ async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJs
 
 /// Handles `GET /v1/agreements`.
 async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<AgreementJson>> {
-    let peer = peer(&api, request.who).await?;
-    let page = page(request.limit, request.after)?;
-    api.answer(terms::List {
+    let peer = resolve_optional_peer(&api, request.who).await?;
+    let page = parse_page(request.limit, request.after)?;
+    api.answer(terms::ListProposals {
         peer,
-        state: Some(terms::State::Accepted),
+        state: Some(terms::NegotiationState::Accepted),
         page,
     })
     .await
@@ -203,5 +211,5 @@ async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<Agree
 
 /// Handles `GET /v1/grants/{id}/receipt`.
 async fn show_receipt(api: Api, ShowReceipt { id }: ShowReceipt) -> Reply<Value> {
-    Ok(receipt::linked_data(&api.output(Issue(id)).await?))
+    Ok(receipt::to_json_ld(&api.output(IssueReceipt(id)).await?))
 }

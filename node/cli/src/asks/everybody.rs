@@ -8,12 +8,12 @@ use clap::Args;
 use tokio::time::sleep;
 
 use crate::terminal::{
-    CliError, Consent, Done, Session, answers,
-    screen::{json_or_show, note_lines, print_lines, remark, translate},
+    CliError, CliResult, Consent, Session, response,
+    screen::{eprint_lines, eprint_unless_json, print_json_or_else, print_lines, translate},
 };
 
 /// How often the command checks whether the round has ended.
-const LOOK_EVERY: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 #[derive(Args)]
 pub struct EverybodyArgs {
@@ -26,7 +26,7 @@ pub struct EverybodyArgs {
 }
 
 /// Sends an ask to all customers, after a dry run that counts them, and waits until all are asked.
-pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
+pub async fn ask_everybody(session: &Session, args: EverybodyArgs) -> CliResult {
     let SendAsk {
         selectors,
         purpose,
@@ -53,22 +53,22 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
 
     let consent = args
         .consent
-        .or(args.dry_run)
-        .required_by_node(session)
+        .waived_if(args.dry_run)
+        .require_node_and_obtainable(session)
         .await?;
-    if consent.is_asked() {
+    if consent.will_prompt() {
         let dry_run_round = session.call(&request).await?;
         if dry_run_round.asked > 0 {
-            note_lines(lines(&dry_run_round));
-            session.remark_missing();
+            eprint_lines(summary_lines(&dry_run_round));
+            session.warn_of_missing_shards();
             consent.confirm("ask-everybody-confirm").await?;
         }
     }
 
-    let started = session.json(request.dry_run(args.dry_run)).await?;
+    let started = session.call_raw(request.dry_run(args.dry_run)).await?;
     let answer = wait_for_round(session, started).await?;
 
-    let round: RoundJson = answers::read(&answer)?;
+    let round: RoundJson = response::parse(&answer)?;
     if round.state == RoundState::Stopped {
         return Err(CliError::failed(
             Code::Failed,
@@ -76,11 +76,11 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
         ));
     }
 
-    json_or_show(&answer, |round| print_lines(lines(&round)))?;
+    print_json_or_else(&answer, |round| print_lines(summary_lines(&round)))?;
     if args.dry_run {
         Ok(())
     } else {
-        session.fail_if_missing("ask-everybody-shards-missing")
+        session.require_all_shards("ask-everybody-shards-missing")
     }
 }
 
@@ -88,31 +88,31 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
 async fn wait_for_round(
     session: &Session,
     mut answer: serde_json::Value,
-) -> Done<serde_json::Value> {
+) -> CliResult<serde_json::Value> {
     const POLLS_BEFORE_HINT: u32 = 10;
 
     let mut polls = 0;
-    while answers::read::<RoundJson>(&answer)?.state == RoundState::Running {
+    while response::parse::<RoundJson>(&answer)?.state == RoundState::Running {
         if polls == POLLS_BEFORE_HINT {
-            remark("ask-everybody-goes-on");
+            eprint_unless_json("ask-everybody-goes-on");
         }
         polls += 1;
 
-        sleep(LOOK_EVERY).await;
-        answer = session.json(ShowAskRound::new()).await?;
+        sleep(POLL_INTERVAL).await;
+        answer = session.call_raw(ShowAskRound::new()).await?;
     }
     Ok(answer)
 }
 
 /// Says how many customers a round asks, and how many it skips for each reason.
-fn lines(round: &RoundJson) -> Vec<String> {
+fn summary_lines(round: &RoundJson) -> Vec<String> {
     let first = if round.state == RoundState::Counted {
         "ask-everybody-counted"
     } else {
         "ask-everybody-done"
     };
     let mut lines = vec![translate(msg!(first, count = round.asked))];
-    for (id, count) in round.passed_over() {
+    for (id, count) in round.skipped_groups() {
         lines.push(translate(msg!(id, count)));
     }
     lines

@@ -12,22 +12,23 @@ use allod_core::failure::NodeRefusal;
 use allod_crypto::ProtectionKind;
 use allod_home::{
     config::Settings,
-    vault_file::{Key, VaultFile},
+    vault_file::{VaultFile, VaultSecret},
 };
 use clap::Args;
 use tokio::task::spawn_blocking;
 
 use crate::terminal::{
-    Done, Explained, Session, answers,
-    asking::{self, Source, passphrase_question},
-    screen::json_or_say,
+    CliResult, ExplainError, Session,
+    prompt::{self, PassphraseSource, passphrase_question},
+    response,
+    screen::print_json_or_message,
 };
 
 /// Refuses a wrong key at once. The node reports any other problem with the vault.
-async fn confirm_opens(session: &Session, key: Key) -> Done {
+async fn reject_wrong_key(session: &Session, key: VaultSecret) -> CliResult {
     const WRONG: [&str; 2] = ["node-wrong-passphrase", "node-wrong-phrase"];
-    let vault = VaultFile::of(&session.home);
-    let outcome = spawn_blocking(move || vault.open(&key).map(drop)).await;
+    let vault = VaultFile::for_home(&session.home);
+    let outcome = spawn_blocking(move || vault.unlock(&key).map(drop)).await;
     match outcome {
         Ok(Err(failure)) if WRONG.contains(&failure.id) => Err(failure.into()),
         _ => Ok(()),
@@ -47,38 +48,38 @@ pub struct PassphraseArgs {
 }
 
 /// Changes or removes the passphrase.
-pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
-    if Settings::shard_of(&session.home).is_some() {
+pub async fn passphrase(session: &Session, args: PassphraseArgs) -> CliResult {
+    if Settings::load_shard_number(&session.home).is_some() {
         return Err(NodeRefusal::VaultInDatabase {}.into());
     }
 
     let mut request = ChangePassphrase::new();
     // Check that the new passphrase has a source before the person types anything.
-    let new_source = Source::find_new(
+    let new_source = PassphraseSource::find_new(
         args.no_passphrase,
         args.new_passphrase_file.as_deref(),
         "--new-passphrase-file",
     )?;
     let mut phrase = None;
     if args.from_phrase {
-        let entered = asking::phrase(None).await?;
-        confirm_opens(session, Key::Phrase(entered.clone())).await?;
+        let entered = prompt::read_recovery_phrase(None).await?;
+        reject_wrong_key(session, VaultSecret::Phrase(entered.clone())).await?;
         request.phrase = Some(Secret::new(entered.trim()));
         phrase = Some(entered);
     } else {
         request.old = read_old_passphrase(session, args.passphrase_file.as_deref()).await?;
     }
 
-    let new = asking::new_passphrase(new_source.as_ref()).await?;
+    let new = prompt::read_new_passphrase(new_source.as_ref()).await?;
     request.next = new.as_ref().map(|new| Secret::new(new));
 
     let client = session
         .client
-        .having_read_a_file(matches!(new_source, Some(Source::File(_))));
+        .with_passphrase_from_file(matches!(new_source, Some(PassphraseSource::File(_))));
 
     let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
-            allod_home::set_by_phrase(
+            allod_home::reset_with_phrase(
                 &session.home,
                 phrase.clone(),
                 new.as_ref(),
@@ -89,11 +90,11 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
             } else {
                 "passphrase"
             };
-            answers::to_json(&ProtectionJson {
+            response::to_json(&ProtectionJson {
                 protection: protection.to_owned(),
             })?
         }
-        (outcome, _) => outcome.explained(session)?,
+        (outcome, _) => outcome.explain_error(session)?,
     };
 
     let done = if args.no_passphrase {
@@ -101,7 +102,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     } else {
         "passphrase-changed"
     };
-    json_or_say(&answer, done)
+    print_json_or_message(&answer, done)
 }
 
 /// Reads the current passphrase and checks it against the vault. Returns `None` if the vault has
@@ -109,13 +110,13 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
 async fn read_old_passphrase(
     session: &Session,
     file: Option<&std::path::Path>,
-) -> Done<Option<Secret>> {
-    let vault = VaultFile::of(&session.home).read();
+) -> CliResult<Option<Secret>> {
+    let vault = VaultFile::for_home(&session.home).read();
     if vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None) {
         return Ok(None);
     }
 
-    let source = match Source::find(file) {
+    let source = match PassphraseSource::find(file) {
         Ok(source) => source,
         Err(_) if file.is_none() => return Ok(None),
         Err(error) => return Err(error),
@@ -125,6 +126,6 @@ async fn read_old_passphrase(
         return Ok(None);
     }
 
-    confirm_opens(session, Key::Passphrase(old.clone())).await?;
+    reject_wrong_key(session, VaultSecret::Passphrase(old.clone())).await?;
     Ok(Some(Secret::new(&old)))
 }

@@ -11,8 +11,10 @@ use std::{
 
 use allod_api::ReviewJson;
 use allod_client::imports::files::CountingFile;
-use allod_core::{backup::ClosedBackup, computer::COMPUTER, kind::KindWord, restore::fetch_backup};
-use allod_formats::time_text::known_time;
+use allod_core::{
+    backup::ClosedBackup, computer::COMPUTER, kind::ConfiguredKind, restore::fetch_backup,
+};
+use allod_formats::time_text::format_sortable;
 use allod_home::{
     RestoreOptions,
     config::{self, Settings},
@@ -24,13 +26,13 @@ use serde::Serialize;
 use tokio::task::spawn_blocking;
 
 use crate::terminal::{
-    CliError, Done, Session,
+    CliError, CliResult, Session,
     arguments::NewPassphraseArgs,
-    asking,
     error::AtPath,
-    forms::say_with_try,
+    formatting::print_with_hint,
     progress::with_progress,
-    screen::{end_if_json, say, say_apart},
+    prompt,
+    screen::{end_if_json, print_message, print_paragraph},
 };
 
 #[derive(Args)]
@@ -44,12 +46,12 @@ pub struct RestoreArgs {
     #[command(flatten)]
     passphrase: NewPassphraseArgs,
     #[arg(long)]
-    engine: Option<EngineWord>,
+    engine: Option<EngineArg>,
 }
 
 /// What keeps a store.
 #[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
-pub enum EngineWord {
+pub enum EngineArg {
     Sled,
     Redb,
 }
@@ -67,9 +69,9 @@ struct RestoredJson<'a> {
 }
 
 /// Restores a home from a backup file, or from the backup that a market stores.
-pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
+pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     // This is checked before any prompt.
-    allod_home::init::confirm_free(&session.home)?;
+    allod_home::init::require_available(&session.home)?;
 
     let read_bytes = Arc::new(AtomicU64::new(0));
     let from_file = match args.file {
@@ -79,10 +81,10 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     let market = args
         .market
         .as_deref()
-        .map(crate::market_server::address)
+        .map(crate::market_server::parse_market_url)
         .transpose()?;
     let new_passphrase = args.passphrase.source()?;
-    let phrase = asking::phrase(args.phrase_file.as_deref()).await?;
+    let phrase = prompt::read_recovery_phrase(args.phrase_file.as_deref()).await?;
 
     let input = match from_file {
         Some(input) => input,
@@ -91,31 +93,31 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
             download_from_market(url, &phrase).await?
         }
     };
-    let passphrase = asking::new_passphrase(new_passphrase.as_ref()).await?;
+    let passphrase = prompt::read_new_passphrase(new_passphrase.as_ref()).await?;
 
     let options = RestoreOptions {
         home: session.home.clone(),
         engine: match args.engine {
             None => EngineName::default(),
-            Some(EngineWord::Sled) => EngineName::Sled,
-            Some(EngineWord::Redb) => EngineName::Redb,
+            Some(EngineArg::Sled) => EngineName::Sled,
+            Some(EngineArg::Redb) => EngineName::Redb,
         },
         path: input.origin,
         phrase,
         passphrase,
     };
-    let work = blocking(move || Ok(allod_home::restore(input.backup, options)?));
+    let work = run_blocking(move || Ok(allod_home::restore(input.backup, options)?));
     let (restored, review) = with_progress(work, &read_bytes, input.size_bytes).await?;
 
     let site = review.site.clone();
-    let is_company = restored.kind == KindWord::Vendor;
+    let is_company = restored.kind == ConfiguredKind::Company;
     let review = ReviewJson::from(review);
     let home = session.home.display().to_string();
-    let at = known_time(restored.at);
+    let at = format_sortable(restored.created_at);
 
     end_if_json(&RestoredJson {
         home: &home,
-        node: &restored.node,
+        node: &restored.node_id,
         name: &restored.name,
         at,
         records: restored.records,
@@ -128,34 +130,34 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         home,
         records = restored.records,
         peers = restored.peers,
-        at = restored.at
+        at = restored.created_at
     );
-    say(msg!("restore-done", ..facts))?;
-    say(msg!("restore-removed", ..facts))?;
+    print_message(msg!("restore-done", ..facts))?;
+    print_message(msg!("restore-removed", ..facts))?;
     if is_company {
-        return advise_company(session, &review, site);
+        return print_company_advice(session, &review, site);
     }
     if restored.peers > 0 {
-        say(msg!("restore-suspended", ..facts))?;
+        print_message(msg!("restore-suspended", ..facts))?;
     }
 
-    say(msg!("restore-old-node", ..facts))?;
-    say_apart("init-next")
+    print_message(msg!("restore-old-node", ..facts))?;
+    print_paragraph("init-next")
 }
 
 /// Tells a company what the restore has disabled, and how to enable it again.
-fn advise_company(session: &Session, review: &ReviewJson, site: Option<String>) -> Done {
-    say("review-restore-lost")?;
+fn print_company_advice(session: &Session, review: &ReviewJson, site: Option<String>) -> CliResult {
+    print_message("review-restore-lost")?;
     let keys = review.keys.len();
     let codes = review.codes.len();
     let logins = review.logins.len();
-    say(msg!("review-restore-off", keys, codes, logins))?;
+    print_message(msg!("review-restore-off", keys, codes, logins))?;
 
     let gateway = Settings::load(&session.home)?.gateway;
     match (gateway.address, gateway.tls_cert) {
-        (Some(address), _) => say(msg!("review-restore-gateway", address))?,
+        (Some(address), _) => print_message(msg!("review-restore-gateway", address))?,
         (None, Some(_)) => {
-            say_with_try(msg!(
+            print_with_hint(msg!(
                 "review-restore-no-certificate",
                 file = session.home.join(config::FILE).display()
             ))?;
@@ -163,19 +165,19 @@ fn advise_company(session: &Session, review: &ReviewJson, site: Option<String>) 
         (None, None) => {}
     }
 
-    say_apart("review-restore-trial")?;
-    say_apart("review-restore-next")?;
+    print_paragraph("review-restore-trial")?;
+    print_paragraph("review-restore-next")?;
     match site {
-        Some(site) => say_apart(msg!("review-restore-site", site)),
-        None => say_apart("review-restore-no-site"),
+        Some(site) => print_paragraph(msg!("review-restore-site", site)),
+        None => print_paragraph("review-restore-no-site"),
     }
 }
 
-type Input = Box<dyn Read + Send>;
+type BackupReader = Box<dyn Read + Send>;
 
 /// A backup whose header has been read.
 struct BackupInput {
-    backup: ClosedBackup<Input>,
+    backup: ClosedBackup<BackupReader>,
     /// The file or market that it comes from, as errors name it.
     origin: String,
     /// The total for the progress bar. It is 0 for a backup that is in memory already.
@@ -183,9 +185,9 @@ struct BackupInput {
 }
 
 /// Opens a backup file and reads its header. `read_bytes` counts all that is read of the file.
-async fn open_file(path: PathBuf, read_bytes: Arc<AtomicU64>) -> Done<BackupInput> {
+async fn open_file(path: PathBuf, read_bytes: Arc<AtomicU64>) -> CliResult<BackupInput> {
     // Opening a pipe may block.
-    blocking(move || {
+    run_blocking(move || {
         let file = File::open(&path).at_path(&path)?;
         let metadata = file.metadata().at_path(&path)?;
         if metadata.is_dir() {
@@ -193,7 +195,7 @@ async fn open_file(path: PathBuf, read_bytes: Arc<AtomicU64>) -> Done<BackupInpu
         }
 
         let origin = path.display().to_string();
-        let reader: Input = Box::new(CountingFile(file, read_bytes));
+        let reader: BackupReader = Box::new(CountingFile(file, read_bytes));
         Ok(BackupInput {
             backup: read_backup(reader, &origin)?,
             origin,
@@ -204,9 +206,9 @@ async fn open_file(path: PathBuf, read_bytes: Arc<AtomicU64>) -> Done<BackupInpu
 }
 
 /// Downloads the backup that belongs to this recovery phrase, and reads its header.
-async fn download_from_market(url: &str, phrase: &str) -> Done<BackupInput> {
+async fn download_from_market(url: &str, phrase: &str) -> CliResult<BackupInput> {
     let (bytes, origin) = fetch_backup(COMPUTER, url, phrase).await?;
-    let reader: Input = Box::new(Cursor::new(bytes));
+    let reader: BackupReader = Box::new(Cursor::new(bytes));
     Ok(BackupInput {
         backup: read_backup(reader, &origin)?,
         origin,
@@ -215,7 +217,9 @@ async fn download_from_market(url: &str, phrase: &str) -> Done<BackupInput> {
 }
 
 /// Runs `work` on its own thread, so that Ctrl-C can still end the command.
-async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Done<T> + Send + 'static) -> Done<T> {
+async fn run_blocking<T: Send + 'static>(
+    work: impl FnOnce() -> CliResult<T> + Send + 'static,
+) -> CliResult<T> {
     spawn_blocking(work)
         .await
         .unwrap_or_else(|fault| std::panic::resume_unwind(fault.into_panic()))

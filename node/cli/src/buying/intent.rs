@@ -16,14 +16,14 @@ use super::lines;
 use crate::{
     companies::say_how_to_address,
     terminal::{
-        Consent, Done, PagingArgs, Session, answers,
-        arguments::{ActionArgs, Until},
-        forms::{fit_cell, safe_text, say_told, short_form, utc_day},
-        letter_files,
+        CliResult, Consent, PagingArgs, Session,
+        arguments::{ActionArgs, UntilArg},
+        formatting::{fit_cell, format_utc_day, print_delivery_statuses, safe_text, short_id},
+        letter_files, response,
         row::print_table,
         screen::{
-            end_if_json, labelled, lang, note_more, print, print_lines, remark_line, say, term,
-            translate,
+            end_if_json, eprint_line_unless_json, labelled, lang, print, print_lines,
+            print_message, print_next_page_hint, translate, translate_term,
         },
     },
 };
@@ -50,7 +50,7 @@ pub struct AddArgs {
     #[arg(long, value_name = "AMOUNT")]
     max: Option<String>,
     #[command(flatten)]
-    until: Until,
+    until: UntilArg,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
 }
@@ -76,19 +76,19 @@ pub struct SendArgs {
     to: Option<PathBuf>,
 }
 
-pub async fn intent(session: &Session, args: ActionArgs<Action>) -> Done {
+pub async fn intent(session: &Session, args: ActionArgs<Action>) -> CliResult {
     match args.action.unwrap_or(Action::List(PagingArgs::default())) {
         Action::Add(args) => add(session, args).await,
         Action::List(page) => list(session, &page).await,
         Action::Publish(args) => publish(session, args).await,
         Action::Send(args) => send(session, args).await,
         Action::Close { intent } => {
-            let wish = session.answer(CloseWish::new(intent)).await?;
-            say("wishes-closed")?;
+            let wish = session.call_or_print_json(CloseWish::new(intent)).await?;
+            print_message("wishes-closed")?;
             if wish.markets.is_empty() {
                 Ok(())
             } else {
-                say(msg!("wishes-closing", ..facts(&wish)))
+                print_message(msg!("wishes-closing", ..facts(&wish)))
             }
         }
     }
@@ -108,11 +108,11 @@ async fn add(
         until,
         terms,
     }: AddArgs,
-) -> Done {
-    let until = until.end()?.map(OrText::Value);
+) -> CliResult {
+    let until = until.parse_future()?.map(OrText::Value);
     let max = max.map(|max| lines::typed_amount(&max));
     let wish = session
-        .answer(AddWish {
+        .call_or_print_json(AddWish {
             text,
             category: Word::parse(&category),
             area,
@@ -124,23 +124,23 @@ async fn add(
     let facts = facts!(day = wish.until, ..facts(&wish));
     ["wishes-added", "wishes-next-type", "wishes-next-list"]
         .iter()
-        .try_for_each(|id| say(msg!(id, ..facts)))
+        .try_for_each(|id| print_message(msg!(id, ..facts)))
 }
 
-async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let mut pages = session.list(ListWishes::new(), page);
-    let wishes = pages.answer_or("wishes-none").await?;
+async fn list(session: &Session, page: &PagingArgs) -> CliResult {
+    let mut pages = session.unpaged_listing(ListWishes::new(), page);
+    let wishes = pages.fetch_nonempty_or_end("wishes-none").await?;
     print_table(&wishes, |wish| {
         let is_only_sent = wish.state == WishState::Published
             && wish.markets.is_empty()
             && !wish.sent_to.is_empty();
         row! {
-            "wishes-column-wish" => short_form(&wish.intent),
+            "wishes-column-wish" => short_id(&wish.intent),
             "column-what" => fit_cell(&wish.text),
             "wishes-column-category" => buying::category(lang(), wish.category.as_str()),
             "column-where" => wish.area,
             "column-until" => wish.until,
-            "column-state" => term("wishes-state", if is_only_sent { "sent" } else { wish.state.as_str() }),
+            "column-state" => translate_term("wishes-state", if is_only_sent { "sent" } else { wish.state.as_str() }),
             "wishes-column-sent" => wish.markets.iter().chain(&wish.sent_to).join(", "),
         }
     })?;
@@ -151,11 +151,11 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         });
         let lines = unfinished.map(lines::choice);
         for line in lines.chain(lines::problems(&wish.waits_for)) {
-            print(&labelled(short_form(&wish.intent), line))?;
+            print(&labelled(short_id(&wish.intent), line))?;
         }
     }
 
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
@@ -164,7 +164,7 @@ async fn previewed(
     session: &Session,
     args: &TellArgs,
     who: Option<String>,
-) -> Done<(WishPreviewJson, TellRequest)> {
+) -> CliResult<(WishPreviewJson, TellRequest)> {
     let lang = Some(lang().as_str().to_owned());
     let mut request = TellRequest {
         tell: args.tell.clone(),
@@ -181,12 +181,12 @@ async fn previewed(
 }
 
 /// Shows what leaves and asks. A program that gave `--yes` is shown nothing.
-pub(super) async fn confirmed(consent: Consent, lines: &[String], question: Message) -> Done {
-    consent.required()?.preview(lines)?;
+pub(super) async fn confirmed(consent: Consent, lines: &[String], question: Message) -> CliResult {
+    consent.require_obtainable()?.preview(lines)?;
     consent.confirm(question).await
 }
 
-async fn publish(session: &Session, args: TellArgs) -> Done {
+async fn publish(session: &Session, args: TellArgs) -> CliResult {
     let (preview, request) = previewed(session, &args, None).await?;
     let markets = preview
         .markets
@@ -201,9 +201,9 @@ async fn publish(session: &Session, args: TellArgs) -> Done {
     confirmed(args.consent, &lines, "wishes-ask-publish".into()).await?;
 
     let wish = session
-        .answer(PublishWish::new(args.intent, request))
+        .call_or_print_json(PublishWish::new(args.intent, request))
         .await?;
-    say(msg!(
+    print_message(msg!(
         if wish.markets.is_empty() {
             "wishes-queued"
         } else {
@@ -212,7 +212,7 @@ async fn publish(session: &Session, args: TellArgs) -> Done {
         ..facts(&wish)
     ))?;
     print_lines(lines::problems(&wish.waits_for))?;
-    say(msg!("wishes-next-list", ..facts(&wish)))
+    print_message(msg!("wishes-next-list", ..facts(&wish)))
 }
 
 /// One indented line for each thing that a wish tells.
@@ -226,7 +226,7 @@ fn need(preview: &WishPreviewJson) -> Vec<String> {
         (translate("column-where"), preview.area.clone()),
         (
             translate("wishes-last-day"),
-            utc_day(&format!("{}T00:00:00Z", preview.last_day)),
+            format_utc_day(&format!("{}T00:00:00Z", preview.last_day)),
         ),
     ];
 
@@ -234,7 +234,7 @@ fn need(preview: &WishPreviewJson) -> Vec<String> {
         preview
             .tells
             .iter()
-            .map(|(path, value)| buying::answer(lang, path, value)),
+            .map(|(path, value)| buying::describe_answer(lang, path, value)),
     );
     rows.extend(
         preview
@@ -247,7 +247,7 @@ fn need(preview: &WishPreviewJson) -> Vec<String> {
         .collect()
 }
 
-async fn send(session: &Session, args: SendArgs) -> Done {
+async fn send(session: &Session, args: SendArgs) -> CliResult {
     let (preview, request) = previewed(session, &args.telling, Some(args.who.clone())).await?;
     let to = facts!(peer = preview.to.as_text(), id = &args.telling.intent);
     let published = msg!(
@@ -266,28 +266,28 @@ async fn send(session: &Session, args: SendArgs) -> Done {
         lines.extend(warning);
         confirmed(args.telling.consent, &lines, msg!("wishes-ask-send", ..to)).await?;
     } else if let Some(warning) = warning {
-        remark_line(&warning);
+        eprint_line_unless_json(&warning);
     }
 
     let answer = session
-        .json(SendWish::new(&args.telling.intent, request))
+        .call_raw(SendWish::new(&args.telling.intent, request))
         .await?;
-    let sent: WishSentJson = answers::read(&answer)?;
+    let sent: WishSentJson = response::parse(&answer)?;
     if let Some(letter) = &sent.letter {
         return write_letter(session, &args, letter).await;
     }
 
     end_if_json(&answer)?;
-    say_told(&sent.told)?;
-    say(msg!("wishes-next-list", ..to))
+    print_delivery_statuses(&sent.told)?;
+    print_message(msg!("wishes-next-list", ..to))
 }
 
-async fn write_letter(session: &Session, args: &SendArgs, letter: &Letter) -> Done {
+async fn write_letter(session: &Session, args: &SendArgs, letter: &Letter) -> CliResult {
     let who = session
         .call(ShowCompany::new(&args.who))
         .await?
         .who
-        .for_a_contract();
+        .with_contract_addresses();
     let files = letter_files::save(
         letter,
         args.to.as_deref(),
@@ -307,7 +307,7 @@ async fn write_letter(session: &Session, args: &SendArgs, letter: &Letter) -> Do
         say_how_to_address(&who);
     }
 
-    say(msg!(
+    print_message(msg!(
         "wishes-letter-written",
         id = &args.telling.intent,
         peer = who.company,

@@ -7,11 +7,11 @@ use allod_api::{
 use allod_formats::{
     offer::facts,
     text::registered_domain,
-    time_text::{parse_duration, show_duration},
+    time_text::{format_duration, parse_duration},
 };
 use allod_messages::{
     Facts,
-    buying::{answer, figure, saving, with_zone},
+    buying::{describe_answer, format_number, saving_message, with_zone},
     plain, quotable, typed,
 };
 use allod_protocol::model::{market::Category, value::Type};
@@ -20,8 +20,8 @@ use serde_json::Value;
 use strum::IntoEnumIterator;
 
 use crate::terminal::{
-    forms::{name_things, short_form},
-    screen::{labelled, lang, locale, translate, translate_those},
+    formatting::{describe_selectors, short_id},
+    screen::{labelled, lang, locale, translate, translate_applicable},
 };
 
 /// Converts an amount as people type it, such as `1 234,50 EUR`. Anything else is left for the
@@ -30,7 +30,7 @@ pub fn typed_amount(text: &str) -> String {
     let converted = text.trim().rsplit_once(' ').and_then(|(number, currency)| {
         Some(format!(
             "{} {currency}",
-            typed::written(Type::Decimal, number, lang())?
+            typed::normalise(Type::Decimal, number, lang())?
         ))
     });
     converted.unwrap_or_else(|| text.to_owned())
@@ -45,7 +45,7 @@ pub fn row(name: &str, value: &str) -> String {
 pub fn clauses(clauses: &[ClauseJson]) -> Vec<String> {
     let each = clauses
         .iter()
-        .map(|clause| format!("  – {}", clause.said(lang())));
+        .map(|clause| format!("  – {}", clause.text_in(lang())));
     clauses
         .first()
         .map(|_| translate("wishes-under"))
@@ -100,7 +100,7 @@ pub fn seller(offer: &ComparedJson) -> String {
 
 /// An offer in a few lines: its price first, then all that may speak for or against it.
 pub fn offer(offer: &ComparedJson) -> Vec<String> {
-    let keeps = parse_duration(&offer.keeps).map(|span| show_duration(span, lang()));
+    let keeps = parse_duration(&offer.keeps).map(|span| format_duration(span, lang()));
     let facts = facts!(
         from = seller(offer),
         name = quotable(&offer.name),
@@ -110,7 +110,7 @@ pub fn offer(offer: &ComparedJson) -> Vec<String> {
             .as_ref()
             .map(|price| locale().money(price.number, &price.currency))
             .unwrap_or_default(),
-        things = name_things(&offer.asks),
+        things = describe_selectors(&offer.asks),
         keeps = keeps.unwrap_or_default(),
         purpose = &offer.purpose,
         day = offer.valid
@@ -118,7 +118,7 @@ pub fn offer(offer: &ComparedJson) -> Vec<String> {
     let said = |id: &str| translate(msg!(id, ..facts));
     let worded =
         |family: &str, word: &String| said(&format!("{family}-{}", word.replace('_', "-")));
-    let those = |messages: &[_]| translate_those(messages, &facts);
+    let those = |messages: &[_]| translate_applicable(messages, &facts);
 
     let price = match (&offer.price, offer.estimated) {
         (None, _) => "wishes-offer-unpriced",
@@ -130,7 +130,7 @@ pub fn offer(offer: &ComparedJson) -> Vec<String> {
         .iter()
         .map(|word| worded("wishes-unpriced", word))
         .collect_vec();
-    lines.extend(saving(locale(), offer).map(translate));
+    lines.extend(saving_message(locale(), offer).map(translate));
     lines.extend(those(&[
         ("wishes-offer-current", offer.current),
         ("wishes-offer-omits-kwh", offer.omits_kwh),
@@ -174,7 +174,7 @@ pub fn offer(offer: &ComparedJson) -> Vec<String> {
         ),
         ("wishes-offer-valid", offer.valid.is_some()),
     ]));
-    let head = format!("{}  {}", short_form(&offer.offer), said(price));
+    let head = format!("{}  {}", short_id(&offer.offer), said(price));
     std::iter::once(head)
         .chain(lines.iter().map(|line| format!("  {line}")))
         .collect()
@@ -230,17 +230,17 @@ fn quoted(text: &str) -> String {
 
 /// The facts `label`, `wanted` and `value` of a criterion.
 fn criterion(one: &RequirementJson) -> Facts {
-    let (label, value) = answer(
+    let (label, value) = describe_answer(
         lang(),
         &one.answer,
         one.value.as_ref().unwrap_or(&Value::Null),
     );
-    let bound = |id: &str, number| translate(msg!(id, number = figure(lang(), number)));
+    let bound = |id: &str, number| translate(msg!(id, number = format_number(lang(), number)));
     let mut wanted = Vec::from_iter(one.min.iter().map(|min| bound("wishes-needs-min", min)));
     wanted.extend(one.max.iter().map(|max| bound("wishes-needs-max", max)));
     wanted.extend(one.is.iter().map(|is| {
         // A text that is not the user's own answer can be anything.
-        let said = answer(lang(), &one.answer, is).1;
+        let said = describe_answer(lang(), &one.answer, is).1;
         if is.is_string() && !one.met {
             quoted(&said)
         } else {
@@ -268,7 +268,7 @@ fn requirement(one: &RequirementJson) -> String {
 /// One row of the comparison. Each text is quoted, and so is a name that no category knows.
 fn fact(offer: &ComparedJson, name: &str, value: &Value) -> String {
     let known = Category::iter()
-        .flat_map(facts::of)
+        .flat_map(facts::for_category)
         .find(|fact| fact.name == name);
     let is_number = |text: &str| text.bytes().all(|byte| b"0123456789.-".contains(&byte));
     let value = match value {
@@ -279,7 +279,7 @@ fn fact(offer: &ComparedJson, name: &str, value: &Value) -> String {
             let currency = &offer.tariff.currency;
             match written.parse() {
                 Ok(number) => locale().money(number, currency),
-                Err(_) => figure(lang(), plain(&format!("{written} {currency}"))),
+                Err(_) => format_number(lang(), plain(&format!("{written} {currency}"))),
             }
         }
         _ => plain(&value_text(value)),

@@ -19,9 +19,12 @@ use crate::{
     files::read_text_at_most,
     selling::{self, SellerCommand},
     terminal::{
-        CliError, Consent, Done, PagingArgs, Session,
-        forms::{name_thing, say_told},
-        screen::{json_or, lang, note_more, print, print_lines, say, translate, translate_those},
+        CliError, CliResult, Consent, PagingArgs, Session,
+        formatting::{describe_selector, print_delivery_statuses},
+        screen::{
+            lang, parse_or_print_json, print, print_lines, print_message, print_next_page_hint,
+            translate, translate_applicable,
+        },
     },
 };
 
@@ -100,7 +103,7 @@ struct AcceptArgs {
     consent: Consent,
 }
 
-pub async fn offer(session: &Session, args: OfferArgs) -> Done {
+pub async fn offer(session: &Session, args: OfferArgs) -> CliResult {
     match args.action {
         Action::Sell(command) => selling::run(session, command).await,
         Action::List(args) => list(session, args).await,
@@ -108,12 +111,12 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
         Action::Accept(args) => accept(session, args).await,
         Action::Cancel { intent } => {
             session
-                .order(CancelChoice::new(intent), "wishes-cancelled")
+                .call_and_report(CancelChoice::new(intent), "wishes-cancelled")
                 .await
         }
         Action::Remove { offer } => {
             session
-                .order(RemoveTypedOffer { offer }, "wishes-removed")
+                .call_and_report(RemoveTypedOffer { offer }, "wishes-removed")
                 .await
         }
         Action::Follow { who, category } => {
@@ -129,8 +132,8 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
         }
         Action::Followed(page) => {
             session
-                .list(ListFollowed::new(), &page)
-                .show("wishes-follows-none", |one| {
+                .unpaged_listing(ListFollowed::new(), &page)
+                .print("wishes-follows-none", |one| {
                     row! {
                         "column-peer" => one.peer,
                         "wishes-column-category" => categories(one),
@@ -145,8 +148,8 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
         }
         Action::Blocked(page) => {
             session
-                .list(ListBlocked::new(), &page)
-                .show(
+                .unpaged_listing(ListBlocked::new(), &page)
+                .print(
                     "wishes-blocked-none",
                     |one| row! { "wishes-column-site" => one.domain },
                 )
@@ -167,22 +170,26 @@ async fn follow(
     session: &Session,
     request: impl Request<Answer = FollowedJson>,
     done: &str,
-) -> Done {
-    let followed = session.answer(request).await?;
-    say(msg!(
+) -> CliResult {
+    let followed = session.call_or_print_json(request).await?;
+    print_message(msg!(
         done,
         peer = &followed.peer,
         categories = categories(&followed)
     ))?;
-    say_told(&followed.told)
+    print_delivery_statuses(&followed.told)
 }
 
-async fn block(session: &Session, request: impl Request<Answer = BlockedJson>, done: &str) -> Done {
-    let BlockedJson { domain } = session.answer(request).await?;
-    say(msg!(done, domain))
+async fn block(
+    session: &Session,
+    request: impl Request<Answer = BlockedJson>,
+    done: &str,
+) -> CliResult {
+    let BlockedJson { domain } = session.call_or_print_json(request).await?;
+    print_message(msg!(done, domain))
 }
 
-async fn add(session: &Session, args: AddArgs) -> Done {
+async fn add(session: &Session, args: AddArgs) -> CliResult {
     let file = args
         .file
         .map(|path| read_text_at_most(&path, FILE_MAX_BYTES as u64 + 1))
@@ -194,10 +201,10 @@ async fn add(session: &Session, args: AddArgs) -> Done {
         current: args.current,
         ..TypeOffer::new(&args.intent, &args.from)
     };
-    let OfferIdJson { offer } = session.answer(request).await?;
+    let OfferIdJson { offer } = session.call_or_print_json(request).await?;
     let facts = facts!(offer, from = args.from, id = args.intent);
 
-    say(msg!(
+    print_message(msg!(
         if args.current {
             "wishes-typed-current"
         } else {
@@ -205,23 +212,23 @@ async fn add(session: &Session, args: AddArgs) -> Done {
         },
         ..facts
     ))?;
-    say(msg!("wishes-next-list", ..facts))
+    print_message(msg!("wishes-next-list", ..facts))
 }
 
-async fn list(session: &Session, args: ListArgs) -> Done {
+async fn list(session: &Session, args: ListArgs) -> CliResult {
     let request = CompareOffers {
         id: args.intent,
         offline: args.offline,
     };
-    let mut pages = session.list(request, &args.page);
-    let items = pages.next().await?.unwrap_or_default();
-    let mut answer = pages.about().clone();
+    let mut pages = session.unpaged_listing(request, &args.page);
+    let items = pages.next_page().await?.unwrap_or_default();
+    let mut answer = pages.metadata().clone();
     answer["items"] = items.into();
-    if let Some(next) = pages.rest() {
+    if let Some(next) = pages.next_cursor() {
         answer["next"] = next.into();
     }
 
-    let comparison: ComparisonJson = json_or(&answer)?;
+    let comparison: ComparisonJson = parse_or_print_json(&answer)?;
     for offer in &comparison.items {
         print(&format!("{}\n", lines::offer(offer).join("\n")))?;
     }
@@ -234,19 +241,19 @@ async fn list(session: &Session, args: ListArgs) -> Done {
             .map(|kwh| translate(msg!("wishes-usage-typed", kwh))),
     )?;
     print_lines(
-        buying::estimates(&comparison.items)
+        buying::estimate_reasons(&comparison.items)
             .into_iter()
             .map(translate),
     )?;
     print_lines(lines::problems(&comparison.markets))?;
     if comparison.blocked > 0 {
-        say(msg!("wishes-left-out", ..facts))?;
+        print_message(msg!("wishes-left-out", ..facts))?;
     }
 
     print_lines(comparison.wish.choice.iter().map(lines::choice))?;
     let is_open = !comparison.wish.has_ended();
     if comparison.items.is_empty() {
-        say(msg!("wishes-offers-none", ..facts))?;
+        print_message(msg!("wishes-offers-none", ..facts))?;
     }
 
     match comparison
@@ -254,16 +261,18 @@ async fn list(session: &Session, args: ListArgs) -> Done {
         .iter()
         .any(|offer| offer.eligible && !offer.current && offer.takes_terms != Some(false))
     {
-        true if is_open => say(msg!("wishes-next-choose", ..facts))?,
-        false if is_open && comparison.items.len() < 2 => say(msg!("wishes-next-type", ..facts))?,
+        true if is_open => print_message(msg!("wishes-next-choose", ..facts))?,
+        false if is_open && comparison.items.len() < 2 => {
+            print_message(msg!("wishes-next-type", ..facts))?
+        }
         _ => {}
     }
 
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
-async fn accept(session: &Session, args: AcceptArgs) -> Done {
+async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let only = Some(args.only.clone()).filter(|only| !only.is_empty());
     let mut request = ChoiceRequest {
         wish: args.intent.clone(),
@@ -285,19 +294,19 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     request.wish = Some(preview.wish);
     request.digest = Some(preview.digest);
     let choice = session
-        .answer(ChooseOffer::new(preview.offer.offer, request))
+        .call_or_print_json(ChooseOffer::new(preview.offer.offer, request))
         .await?;
     print(&lines::choice(&choice))?;
-    say("wishes-outside")?;
+    print_message("wishes-outside")?;
     if choice.state != ChoiceState::Queued {
-        say(msg!(buying::next_step(&choice), peer = &choice.from))?;
+        print_message(msg!(buying::next_step_id(&choice), peer = &choice.from))?;
     }
-    say("wishes-next-cancel")
+    print_message("wishes-next-cancel")
 }
 
 /// Refuses unless `--only` names each delicate answer that the company would learn from its
 /// criteria.
-fn check_revealed(preview: &ChoicePreviewJson, args: &AcceptArgs) -> Done {
+fn check_revealed(preview: &ChoicePreviewJson, args: &AcceptArgs) -> CliResult {
     let Some(one) = preview
         .reveals
         .iter()
@@ -343,7 +352,7 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
         markets = preview.markets.join(", ")
     );
     let mut lines = lines::offer(offer);
-    lines.extend(buying::estimates([offer]).into_iter().map(translate));
+    lines.extend(buying::estimate_reasons([offer]).into_iter().map(translate));
 
     if offer.is_typed() {
         lines.extend([
@@ -360,10 +369,10 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
     };
     lines.push(translate(msg!(lends, ..facts)));
     lines.extend(preview.values.iter().map(|field| {
-        let (_, value) = buying::answer(lang(), &field.path, &field.value);
-        lines::row(&name_thing(&field.path), &value)
+        let (_, value) = buying::describe_answer(lang(), &field.path, &field.value);
+        lines::row(&describe_selector(&field.path), &value)
     }));
-    lines.extend(buying::later_changes(&preview.values).map(|id| translate(msg!(id, ..facts))));
+    lines.extend(buying::later_changes_ids(&preview.values).map(|id| translate(msg!(id, ..facts))));
     lines.extend(lines::clauses(&preview.clauses));
     if let Some(name) = &preview.introduced_as {
         lines.push(translate(msg!("wishes-introduced", name, ..facts)));
@@ -374,7 +383,7 @@ fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
         ("wishes-asks-site", preview.site.is_some()),
         ("wishes-asks-markets", !preview.markets.is_empty()),
     ];
-    lines.extend(translate_those(&notes, &facts));
+    lines.extend(translate_applicable(&notes, &facts));
     for one in &preview.reveals {
         lines.push(translate(msg!(
             "wishes-reveals",

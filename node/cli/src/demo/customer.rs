@@ -10,10 +10,12 @@ use rand_core::Rng;
 use serde::Serialize;
 
 use super::{
-    cast::{ANA, BEN, CHLOE, DRISS, Person},
-    node::{DemoError, Node},
+    actors::{ANA, BEN, CHLOE, DRISS, Person},
+    node::{DemoError, DemoNode},
 };
-use crate::terminal::{CliError, Done, Explained, Session, error::Failure, screen::json_or_say};
+use crate::terminal::{
+    CliError, CliResult, ExplainError, Session, error::Failure, screen::print_json_or_message,
+};
 
 const PEOPLE: [&Person; 4] = [&ANA, &BEN, &CHLOE, &DRISS];
 
@@ -29,23 +31,23 @@ struct CustomerJson {
 ///
 /// It does not wait for the company to confirm, so that one script can play both sides. After a
 /// failure the node is stopped and its folder removed.
-pub async fn run(session: &Session, invitation: String) -> Done {
+pub async fn run(session: &Session, invitation: String) -> CliResult {
     let folder = tempfile::Builder::new()
         .prefix("allod-demo-")
         .tempdir()
-        .map_err(|error| failed(error.into()))?;
+        .map_err(|error| to_cli_error(error.into()))?;
 
     let person = PEOPLE[allod_platform::rng().next_u32() as usize % PEOPLE.len()];
-    let node = Node {
+    let node = DemoNode {
         name: person.name(),
         home: folder.path().join("customer"),
     };
 
     node.run(&["init", "--name", &node.name, "--no-passphrase"])
-        .map_err(failed)?;
-    node.run(&["start"]).map_err(failed)?;
+        .map_err(to_cli_error)?;
+    node.run(&["start"]).map_err(to_cli_error)?;
 
-    if let Err(error) = connect(session, &node, person, invitation).await {
+    if let Err(error) = pair_with_company(session, &node, person, invitation).await {
         // The first failure is the one to report.
         let _ = node.run(&["stop"]);
         return Err(error);
@@ -55,17 +57,22 @@ pub async fn run(session: &Session, invitation: String) -> Done {
     Ok(())
 }
 
-async fn connect(session: &Session, node: &Node, person: &Person, invitation: String) -> Done {
-    node.set_details(person).map_err(failed)?;
+async fn pair_with_company(
+    session: &Session,
+    node: &DemoNode,
+    person: &Person,
+    invitation: String,
+) -> CliResult {
+    node.set_details(person).map_err(to_cli_error)?;
 
     let client = Client::new(&node.home);
     let mut pairing = client
         .call(AcceptInvitation::new(invitation))
         .await
-        .explained(session)?;
+        .explain_error(session)?;
     if pairing.stage == PairingState::Comparing {
         let confirm = ConfirmPairing::new(pairing.id, ConfirmRequest { same: true });
-        pairing = client.call(confirm).await.explained(session)?;
+        pairing = client.call(confirm).await.explain_error(session)?;
     }
     if pairing.stage == PairingState::Ended {
         return Err(Failure::from_json(&pairing.error.unwrap_or_default())?.into());
@@ -84,10 +91,10 @@ async fn connect(session: &Session, node: &Node, person: &Person, invitation: St
         name,
         words: pairing.words,
     };
-    json_or_say(&answer, message)
+    print_json_or_message(&answer, message)
 }
 
-fn failed(why: DemoError) -> CliError {
+fn to_cli_error(why: DemoError) -> CliError {
     CliError::failed(
         Code::Failed,
         msg!("demo-customer-failed", why = why.to_string()),

@@ -2,7 +2,7 @@
 //!
 //! The host prints one [`HostJson`] when its nodes are ready. It stops them and removes their
 //! folder when its stdin closes, so it also ends when the command is killed. After the line
-//! [`KEEP`] it no longer watches its stdin.
+//! [`KEEP_LINE`] it no longer watches its stdin.
 
 use std::{
     fs,
@@ -15,10 +15,10 @@ use std::{
 use allod_protocol::model::refusal::Code;
 use serde::{Deserialize, Serialize};
 
-use crate::terminal::{CliError, Done, background};
+use crate::terminal::{CliError, CliResult, background};
 
 /// The line that lets the host outlive the command.
-pub const KEEP: &str = "keep";
+pub const KEEP_LINE: &str = "keep";
 /// How often the command checks whether the host has ended.
 const POLL_EVERY: Duration = Duration::from_millis(250);
 
@@ -41,12 +41,12 @@ pub struct PagesJson {
 pub struct Host {
     /// It is `None` once the host is kept.
     process: Option<Child>,
-    ready: HostJson,
+    details: HostJson,
 }
 
 impl Host {
     /// Starts the host, and waits until its nodes are ready.
-    pub async fn start() -> Done<Self> {
+    pub async fn start() -> CliResult<Self> {
         let log = tempfile::tempfile().map_err(|error| {
             let message = msg!(
                 "demo-no-folder",
@@ -56,32 +56,32 @@ impl Host {
             CliError::failed(Code::Failed, message)
         })?;
 
-        let mut command = background::command()?;
+        let mut command = background::detached_command()?;
         command.args(["demo", "host"]).stdin(Stdio::piped());
 
         let (process, first_line) = background::start(command, log)
             .await
-            .map_err(about_the_folder)?;
+            .map_err(reword_for_demo_folder)?;
         let ready = serde_json::from_value(first_line).map_err(CliError::internal)?;
         Ok(Self {
             process: Some(process),
-            ready,
+            details: ready,
         })
     }
 
     /// Lets the host outlive this process.
-    pub fn keep(&mut self) -> Done {
+    pub fn detach(&mut self) -> CliResult {
         if let Some(process) = &mut self.process
             && let Some(stdin) = &mut process.stdin
         {
-            writeln!(stdin, "{KEEP}").map_err(CliError::internal)?;
+            writeln!(stdin, "{KEEP_LINE}").map_err(CliError::internal)?;
         }
         self.process = None;
         Ok(())
     }
 
     /// Waits until the host ends by itself, which it does when one of its nodes is stopped.
-    pub async fn until_ended(&mut self) -> Done {
+    pub async fn wait_until_ended(&mut self) -> CliResult {
         while let Some(process) = &mut self.process {
             match process.try_wait().map_err(CliError::internal)? {
                 Some(status) if status.success() => break,
@@ -93,16 +93,16 @@ impl Host {
     }
 
     pub fn folder(&self) -> &Path {
-        &self.ready.folder
+        &self.details.folder
     }
 
     pub fn pages(&self) -> &PagesJson {
-        &self.ready.pages
+        &self.details.pages
     }
 }
 
 /// Replaces advice about `--home`, which a demo ignores.
-fn about_the_folder(error: CliError) -> CliError {
+fn reword_for_demo_folder(error: CliError) -> CliError {
     match error {
         CliError::Failed(failure) if failure.id == "node-socket-path-too-long" => {
             CliError::usage(msg!(
@@ -122,6 +122,6 @@ impl Drop for Host {
         // This closes its stdin first.
         let _ = process.wait();
         // A host that was killed has left its folder behind.
-        let _ = fs::remove_dir_all(&self.ready.folder);
+        let _ = fs::remove_dir_all(&self.details.folder);
     }
 }

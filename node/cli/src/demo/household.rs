@@ -10,9 +10,9 @@ use jiff::{ToSpan, civil::Date};
 use rust_decimal::Decimal;
 
 use super::{
-    cast::{ANA, Actor},
-    node::{DemoResult, Node, check},
-    progress::{Progress, Step},
+    actors::{ANA, Actor},
+    node::{DemoNode, DemoResult, ensure},
+    progress::{DemoProgress, Step},
 };
 use crate::terminal::screen::locale;
 
@@ -23,7 +23,7 @@ const PLUMBER: &str = "Plomberie Roux";
 const LETTING_AGENCY: &str = "Agence Perrin";
 
 /// Payments to one company at a regular interval.
-struct Series {
+struct PaymentSeries {
     /// The text on the statement.
     label: &'static str,
     /// What the payments took from the account, newest first. Earlier ones repeat the last amount.
@@ -33,8 +33,12 @@ struct Series {
     count: i32,
 }
 
-const fn monthly(label: &'static str, cents: &'static [i64], newest_days_ago: i32) -> Series {
-    Series {
+const fn monthly(
+    label: &'static str,
+    cents: &'static [i64],
+    newest_days_ago: i32,
+) -> PaymentSeries {
+    PaymentSeries {
         label,
         cents,
         newest_days_ago,
@@ -43,7 +47,7 @@ const fn monthly(label: &'static str, cents: &'static [i64], newest_days_ago: i3
     }
 }
 
-const SERIES: [Series; 7] = [
+const RECURRING_PAYMENTS: [PaymentSeries; 7] = [
     monthly(
         "VIR SEPA RECU /DE VERRERIE MOREL SAS /MOTIF SALAIRE",
         &[-214_000],
@@ -53,7 +57,7 @@ const SERIES: [Series; 7] = [
     monthly("PRLV SEPA ONDELLE ENERGIE", &[7_900, 7_900, 6_800], 9),
     monthly("PRLV SEPA TELORA TELECOM", &[1_999], 14),
     monthly("PRLV SEPA ARCADIA FITNESS", &[2_990], 19),
-    Series {
+    PaymentSeries {
         label: "VIR SEPA PLOMBERIE ROUX SARL",
         cents: &[9_500],
         newest_days_ago: 190,
@@ -62,7 +66,7 @@ const SERIES: [Series; 7] = [
     },
     // It takes two payments to recognise a yearly contract, so the statement has one from before
     // the year.
-    Series {
+    PaymentSeries {
         label: "PRLV SEPA MISTRAL ASSURANCES",
         cents: &[31_680],
         newest_days_ago: 344,
@@ -126,24 +130,24 @@ const BILLS: [Bill; 4] = [
 ];
 
 /// Gives Ana her details, payments and bills, and has her write to a company.
-pub fn fill(progress: &mut Progress, folder: &Path) -> DemoResult {
+pub fn populate(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     progress.begin(Step::Import);
-    let ana = Node::of(Actor::Ana, folder);
+    let ana = DemoNode::new(Actor::Ana, folder);
     let today = locale()
         .local_date(allod_formats::time_text::now())
         .ok_or("the clock shows no valid date")?;
     ana.set_details(&ANA)?;
 
-    let statement = ana.write_file("statement.csv", &statement(today))?;
-    let imported: ImportedJson = ana.answer(&["import", &statement, "--strict"])?;
-    check(imported.new > 0, "no payment was imported")?;
+    let statement = ana.write_file("statement.csv", &statement_csv(today))?;
+    let imported: ImportedJson = ana.run_json(&["import", &statement, "--strict"])?;
+    ensure(imported.new > 0, "no payment was imported")?;
 
     for bill in &BILLS {
         let file = ana.write_file(&format!("{}.xml", bill.number), &bill.to_ubl(today))?;
         ana.run(&["import", &file, "--strict"])?;
     }
-    let due: Items<DocumentJson> = ana.answer(&["bills", "--due"])?;
-    check(
+    let due: Items<DocumentJson> = ana.run_json(&["bills", "--due"])?;
+    ensure(
         due.items.len() == 1,
         "the payments did not settle the bills that they are for",
     )?;
@@ -156,7 +160,7 @@ pub fn fill(progress: &mut Progress, folder: &Path) -> DemoResult {
         "privacy@agence-perrin.example",
     ])?;
     let letter: RequestJson =
-        ana.answer(&["rights", "request", LETTING_AGENCY, "access", "--yes"])?;
+        ana.run_json(&["rights", "request", LETTING_AGENCY, "access", "--yes"])?;
     let sent_on = (today - 12.days()).to_string();
     ana.run(&[
         "rights",
@@ -170,9 +174,9 @@ pub fn fill(progress: &mut Progress, folder: &Path) -> DemoResult {
 }
 
 /// The bank statement as CSV, newest payment first.
-fn statement(today: Date) -> String {
+fn statement_csv(today: Date) -> String {
     let mut payments = Vec::new();
-    for series in &SERIES {
+    for series in &RECURRING_PAYMENTS {
         let newest = today - series.newest_days_ago.days();
         let oldest_amount = series.cents.last().expect("a series has an amount");
         let amounts = series.cents.iter().chain(std::iter::repeat(oldest_amount));

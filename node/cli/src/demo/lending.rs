@@ -6,14 +6,14 @@ use std::path::Path;
 use allod_api::{AskJson, ErrorJson, FieldJson, GrantJson, GrantedJson, Items};
 use allod_protocol::{
     model::refusal::Code,
-    step::command::{AskState, Purge},
+    step::command::{AskState, PurgeState},
 };
 use serde::Deserialize;
 
 use super::{
-    cast::{Actor, Address, BEN, CHLOE, DRISS},
-    node::{DemoResult, Node, check},
-    progress::{Progress, Step},
+    actors::{Actor, Address, BEN, CHLOE, DRISS},
+    node::{DemoNode, DemoResult, ensure},
+    progress::{DemoProgress, Step},
 };
 use crate::terminal::screen::translate;
 
@@ -37,9 +37,9 @@ struct VerifiedJson {
 }
 
 /// Pairs Ben with the shop. He lends his address, changes it and revokes the grant.
-pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
-    let shop = Node::of(Actor::Shop, folder);
-    let ben = Node::of(Actor::Ben, folder);
+pub fn check_lending(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
+    let shop = DemoNode::new(Actor::Shop, folder);
+    let ben = DemoNode::new(Actor::Ben, folder);
 
     progress.begin(Step::Pair);
     ben.set_details(&BEN)?;
@@ -63,19 +63,19 @@ pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
     check_unreadable(&shop, &ben, street, Code::NoGrant)?;
 
     progress.begin(Step::Lend);
-    let granted: GrantedJson = ben.answer(&[
+    let granted: GrantedJson = ben.run_json(&[
         "answer", &ask, "--only", street, "--only", postcode, "--only", city, "--yes",
     ])?;
     wait_for_address(&shop, &ben, &BEN.address)?;
     check_unreadable(&shop, &ben, PHONE, Code::NoGrant)?;
-    progress.report(msg!("demo-reads", address = BEN.address.on_one_line()));
+    progress.report(msg!("demo-reads", address = BEN.address.to_single_line()));
 
     progress.begin(Step::Change);
     ben.set(BENS_SECOND_ADDRESS.assignments())?;
     wait_for_address(&shop, &ben, &BENS_SECOND_ADDRESS)?;
     progress.report(msg!(
         "demo-reads",
-        address = BENS_SECOND_ADDRESS.on_one_line()
+        address = BENS_SECOND_ADDRESS.to_single_line()
     ));
 
     progress.begin(Step::TakeBack);
@@ -85,7 +85,7 @@ pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
         grants
             .items
             .into_iter()
-            .find(|grant| grant.grant == granted.grant && grant.purge == Purge::Confirmed)
+            .find(|grant| grant.grant == granted.grant && grant.purge == PurgeState::Confirmed)
     })?;
     for path in Address::PATHS {
         check_unreadable(&shop, &ben, path, Code::Revoked)?;
@@ -94,17 +94,17 @@ pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
 
     progress.begin(Step::Verify);
     for (node, peer) in [(&ben, &shop), (&shop, &ben)] {
-        let verified: VerifiedJson = node.answer(&["log", &peer.name, "--verify"])?;
-        check(verified.ok, "a log does not verify")?;
+        let verified: VerifiedJson = node.run_json(&["log", &peer.name, "--verify"])?;
+        ensure(verified.ok, "a log does not verify")?;
     }
     Ok(())
 }
 
 /// Gives the shop a counter code. Two customers scan it and lend, and Ana scans it and has not
 /// answered yet.
-pub fn open_counter(progress: &mut Progress, folder: &Path) -> DemoResult {
+pub fn open_counter(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     progress.begin(Step::Counter);
-    let shop = Node::of(Actor::Shop, folder);
+    let shop = DemoNode::new(Actor::Shop, folder);
     let picture = shop.file_path("counter.png");
     let reason = translate("demo-reason");
     let mut add_code = vec![
@@ -128,20 +128,20 @@ pub fn open_counter(progress: &mut Progress, folder: &Path) -> DemoResult {
         (Actor::Chloe, &CHLOE, "10041"),
         (Actor::Driss, &DRISS, "10042"),
     ] {
-        let customer = Node::of(actor, folder);
+        let customer = DemoNode::new(actor, folder);
         customer.set_details(person)?;
         customer.run(&scan)?;
         customer.run(&["answer", &wait_for_ask(&customer)?, "--yes"])?;
         shop.run(&["peers", "customer", &customer.name, number, "--yes"])?;
     }
 
-    let ana = Node::of(Actor::Ana, folder);
+    let ana = DemoNode::new(Actor::Ana, folder);
     ana.run(&scan)?;
     wait_for_ask(&ana).map(drop)
 }
 
 /// Waits until the node has an open incoming ask, and returns its id.
-fn wait_for_ask(node: &Node) -> DemoResult<String> {
+fn wait_for_ask(node: &DemoNode) -> DemoResult<String> {
     let open = node.wait_for(&["asks", "--in"], |asks: Items<AskJson>| {
         asks.items
             .into_iter()
@@ -151,7 +151,7 @@ fn wait_for_ask(node: &Node) -> DemoResult<String> {
 }
 
 /// Waits until the shop reads this as the customer's address.
-fn wait_for_address(shop: &Node, customer: &Node, address: &Address) -> DemoResult {
+fn wait_for_address(shop: &DemoNode, customer: &DemoNode, address: &Address) -> DemoResult {
     let [street, postcode, city] = Address::PATHS;
     shop.wait_for(
         &["get", street, postcode, city, "--from", &customer.name],
@@ -163,7 +163,7 @@ fn wait_for_address(shop: &Node, customer: &Node, address: &Address) -> DemoResu
 }
 
 /// Checks that the shop can't read this detail of the customer, for this reason.
-fn check_unreadable(shop: &Node, customer: &Node, path: &str, reason: Code) -> DemoResult {
-    let ErrorJson { error } = shop.refusal(&["get", path, "--from", &customer.name])?;
-    check(error.code == reason, &error.message)
+fn check_unreadable(shop: &DemoNode, customer: &DemoNode, path: &str, reason: Code) -> DemoResult {
+    let ErrorJson { error } = shop.run_expecting_error(&["get", path, "--from", &customer.name])?;
+    ensure(error.code == reason, &error.message)
 }

@@ -18,12 +18,12 @@ use serde::{
     de::{DeserializeOwned, IgnoredAny},
 };
 
-use super::cast::{Actor, Person};
+use super::actors::{Actor, Person};
 use crate::terminal::screen::lang;
 
 /// How long a step waits for something to arrive. It takes milliseconds unless the computer is very
 /// busy.
-const PATIENCE: Duration = Duration::from_secs(60);
+const STEP_TIMEOUT: Duration = Duration::from_secs(60);
 const RETRY_EVERY: Duration = Duration::from_millis(50);
 
 /// Why a step failed.
@@ -31,7 +31,7 @@ pub type DemoError = Box<dyn Error + Send + Sync>;
 pub type DemoResult<T = ()> = Result<T, DemoError>;
 
 /// Fails with this reason unless the condition holds.
-pub fn check(condition: bool, reason: &str) -> DemoResult {
+pub fn ensure(condition: bool, reason: &str) -> DemoResult {
     if condition {
         Ok(())
     } else {
@@ -40,7 +40,7 @@ pub fn check(condition: bool, reason: &str) -> DemoResult {
 }
 
 /// A node of the demo, on whose home commands are run as child processes.
-pub struct Node {
+pub struct DemoNode {
     /// The name by which its peers know it.
     pub name: String,
     pub home: PathBuf,
@@ -53,8 +53,8 @@ pub struct PairedJson {
     pub confirmed: bool,
 }
 
-impl Node {
-    pub fn of(actor: Actor, folder: &Path) -> Self {
+impl DemoNode {
+    pub fn new(actor: Actor, folder: &Path) -> Self {
         Self {
             name: actor.name(),
             home: actor.home_in(folder),
@@ -63,26 +63,26 @@ impl Node {
 
     /// Runs a command, which must succeed.
     pub fn run(&self, arguments: &[impl AsRef<OsStr>]) -> DemoResult {
-        self.answer::<IgnoredAny>(arguments).map(drop)
+        self.run_json::<IgnoredAny>(arguments).map(drop)
     }
 
     /// Runs a command, which must succeed, and returns its JSON.
-    pub fn answer<T: DeserializeOwned>(&self, arguments: &[impl AsRef<OsStr>]) -> DemoResult<T> {
+    pub fn run_json<T: DeserializeOwned>(&self, arguments: &[impl AsRef<OsStr>]) -> DemoResult<T> {
         let output = self.command(arguments)?.output()?;
         if !output.status.success() {
-            return Err(error_of(&output)?.error.message.into());
+            return Err(parse_error(&output)?.error.message.into());
         }
         Ok(serde_json::from_slice(&output.stdout)?)
     }
 
     /// Runs a command, which must fail, and returns its error.
-    pub fn refusal(&self, arguments: &[&str]) -> DemoResult<ErrorJson> {
+    pub fn run_expecting_error(&self, arguments: &[&str]) -> DemoResult<ErrorJson> {
         let output = self.command(arguments)?.output()?;
-        check(
+        ensure(
             !output.status.success(),
             &format!("this was not refused: {}", arguments.join(" ")),
         )?;
-        error_of(&output)
+        parse_error(&output)
     }
 
     /// Repeats a command until `find` finds something in its answer.
@@ -91,9 +91,9 @@ impl Node {
         arguments: &[&str],
         find: impl Fn(A) -> Option<T>,
     ) -> DemoResult<T> {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + STEP_TIMEOUT;
         loop {
-            let failure = match self.answer(arguments).map(&find) {
+            let failure = match self.run_json(arguments).map(&find) {
                 Ok(Some(found)) => return Ok(found),
                 Ok(None) => format!(
                     "this never gave the expected answer: {}",
@@ -132,17 +132,17 @@ impl Node {
         // The first line comes when the picture is written.
         lines.next().ok_or("no invitation was shown")??;
 
-        let accepted: PairedJson = guest.answer(&["accept", "--image", &picture, "--yes"])?;
+        let accepted: PairedJson = guest.run_json(&["accept", "--image", &picture, "--yes"])?;
         let invited: PairedJson =
             serde_json::from_str(&lines.next().ok_or("the pairing did not end")??)?;
         inviter.wait()?;
         fs::remove_file(picture)?;
 
-        check(
+        ensure(
             invited.confirmed && accepted.confirmed,
             "the pairing was not confirmed",
         )?;
-        check(invited.words == accepted.words, "the words differ")?;
+        ensure(invited.words == accepted.words, "the words differ")?;
         Ok(invited.words)
     }
 
@@ -170,7 +170,7 @@ impl Node {
     }
 }
 
-fn error_of(output: &Output) -> DemoResult<ErrorJson> {
+fn parse_error(output: &Output) -> DemoResult<ErrorJson> {
     serde_json::from_slice(&output.stderr)
         .map_err(|_| format!("a command ended with {}", output.status).into())
 }

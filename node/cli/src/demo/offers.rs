@@ -6,10 +6,10 @@ use allod_api::{ComparisonJson, Items, WishJson};
 use serde_json::{Value, json};
 
 use super::{
-    cast::{Actor, Address},
+    actors::{Actor, Address},
     household::ELECTRICITY,
-    node::{DemoResult, Node, check},
-    progress::{Progress, Step},
+    node::{DemoNode, DemoResult, ensure},
+    progress::{DemoProgress, Step},
 };
 use crate::terminal::screen::translate;
 
@@ -61,15 +61,15 @@ const OFFERS: [(Actor, Tariff); 2] = [
 ];
 
 /// Ana asks two suppliers for an offer, and both reply.
-pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
+pub fn collect_offers(progress: &mut DemoProgress, folder: &Path) -> DemoResult {
     progress.begin(Step::Offers);
-    let ana = Node::of(Actor::Ana, folder);
+    let ana = DemoNode::new(Actor::Ana, folder);
     ana.set(vec![format!(
         "preference/energy/yearly_kwh={YEARLY_USE_KWH}"
     )])?;
 
     let title = translate("demo-quote-request");
-    let request: WishJson = ana.answer(&[
+    let request: WishJson = ana.run_json(&[
         "intent",
         "add",
         &title,
@@ -93,11 +93,11 @@ pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
     ])?;
 
     for (actor, tariff) in &OFFERS {
-        let supplier = Node::of(*actor, folder);
+        let supplier = DemoNode::new(*actor, folder);
         supplier.run(&["terms", "accept", TERMS])?;
         supplier.pair_with(&ana)?;
         ana.run(&["intent", "send", &request.intent, &supplier.name, "--yes"])?;
-        reply(&supplier, tariff, &title)?;
+        make_offer(&supplier, tariff, &title)?;
     }
 
     let offers = ana.wait_for(
@@ -112,7 +112,7 @@ pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
         },
     )?;
     let (cheaper_supplier, _) = &OFFERS[0];
-    check(
+    ensure(
         offers[0].from == cheaper_supplier.name(),
         "the cheaper offer is not the first",
     )
@@ -120,11 +120,11 @@ pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
 
 /// Waits for the quote request, checks that it lacks the title that Ana keeps to herself, and makes
 /// the offer.
-fn reply(supplier: &Node, tariff: &Tariff, private_title: &str) -> DemoResult {
+fn make_offer(supplier: &DemoNode, tariff: &Tariff, private_title: &str) -> DemoResult {
     let request = supplier.wait_for(&["intents"], |wishes: Items<Value>| {
         wishes.items.into_iter().next()
     })?;
-    check(
+    ensure(
         !request.to_string().contains(private_title),
         "a company got the title of the quote request",
     )?;

@@ -21,7 +21,7 @@ pub enum Step {
 }
 
 impl Step {
-    fn message(self) -> &'static str {
+    fn message_id(self) -> &'static str {
         match self {
             Self::Pair => "demo-pair",
             Self::Ask => "demo-ask",
@@ -38,28 +38,28 @@ impl Step {
 
 /// The steps that have begun.
 #[derive(Default)]
-pub struct Progress {
+pub struct DemoProgress {
     steps: Vec<Step>,
 }
 
-impl Progress {
+impl DemoProgress {
     /// Announces a step.
     pub fn begin(&mut self, step: Step) {
         self.steps.push(step);
-        tell(&format!(
+        print_unless_json(&format!(
             "{}. {}",
             self.steps.len(),
-            translate(step.message())
+            translate(step.message_id())
         ));
     }
 
     /// Prints a result of the current step.
     pub fn report(&self, result: impl Into<Message>) {
-        tell(&format!("   {}", translate(result)));
+        print_unless_json(&format!("   {}", translate(result)));
     }
 
     /// The number of the current step, from 1.
-    pub fn current(&self) -> usize {
+    pub fn current_number(&self) -> usize {
         self.steps.len()
     }
 
@@ -68,7 +68,7 @@ impl Progress {
     }
 }
 
-fn tell(line: &str) {
+fn print_unless_json(line: &str) {
     if !is_json() {
         // The checks go on if nobody reads, and the exit code reports their result.
         let _ = print(line);

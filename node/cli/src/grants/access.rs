@@ -3,17 +3,17 @@
 
 use allod_api::{CopyAccess, GrantJson, ListPeers, OptionalWord, ReadFields, ShowAccess, ShowPeer};
 use allod_formats::time_text::now;
-use allod_protocol::step::command::{GrantState, Purge, Unconfirmed};
+use allod_protocol::step::command::{GrantState, PurgeState, UnconfirmedPurge};
 use clap::Args;
 
 use crate::{
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        CliError, Done, PagingArgs, Session,
-        forms::{name_thing, say_with_try},
+        CliError, CliResult, PagingArgs, Session,
+        formatting::{describe_selector, print_with_hint},
         screen::{
-            is_json, lang, local_time, note, note_more, print, print_lines, say, translate,
-            with_try,
+            eprint_line, format_local_time, is_json, join_with_hint, lang, print, print_lines,
+            print_message, print_next_page_hint, translate,
         },
     },
 };
@@ -27,29 +27,32 @@ pub struct AccessArgs {
 }
 
 /// Shows the grants of a field or of a peer, whichever the argument names.
-pub async fn access(session: &Session, args: AccessArgs) -> Done {
+pub async fn access(session: &Session, args: AccessArgs) -> CliResult {
     // A petname contains no slash, and every path does.
     if args.target.contains('/') {
-        of_field(session, args).await
+        show_field_access(session, args).await
     } else {
-        of_peer(session, args).await
+        show_peer_access(session, args).await
     }
 }
 
 /// Prints a sentence for each peer that has the field, had it, or lends it to us.
-async fn of_field(session: &Session, args: AccessArgs) -> Done {
+async fn show_field_access(session: &Session, args: AccessArgs) -> CliResult {
     let path = &args.target;
-    let mut pages = session.list(ShowAccess::new().path(path), &args.page);
-    let grants = pages.answer().await?;
+    let mut pages = session.unpaged_listing(ShowAccess::new().path(path), &args.page);
+    let grants = pages.fetch_or_print_json().await?;
     if !grants.iter().any(can_peer_read) {
         print_no_known_holder(session, path).await?;
     }
 
     for grant in &grants {
-        let identity = shown::unproven_of(session, &grant.peer).await;
-        print(&format!("{} {identity}", sentence(path, grant)))?;
+        let identity = descriptions::fetch_identity_description(session, &grant.peer).await;
+        print(&format!("{} {identity}", describe_access(path, grant)))?;
         if !grant.is_held() {
-            print_lines(crate::recipients::reached(&grant.peer, &grant.recipients))?;
+            print_lines(crate::recipients::describe_for_grant(
+                &grant.peer,
+                &grant.recipients,
+            ))?;
         }
 
         if is_open_and_given(grant) {
@@ -63,31 +66,31 @@ async fn of_field(session: &Session, args: AccessArgs) -> Done {
         }
     }
 
-    crate::devices::say_also_lent(session, &[path]).await?;
+    crate::devices::print_grants_of_other_devices(session, &[path]).await?;
     if grants.is_empty() {
         warn_if_unknown(session, path).await;
     }
 
-    note_more(pages.rest());
+    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
 /// Says that nobody has the field, or else names the peers that may hold grants which this node
 /// does not know, as after a restore.
-async fn print_no_known_holder(session: &Session, path: &str) -> Done {
+async fn print_no_known_holder(session: &Session, path: &str) -> CliResult {
     let mut peers = session.call(ListPeers::new()).await?.items;
     peers.retain(|peer| peer.may_hold_unlisted);
     if peers.is_empty() {
-        return say(msg!("no-access", thing = name_thing(path)));
+        return print_message(msg!("no-access", thing = describe_selector(path)));
     }
 
     for peer in &peers {
         if let Some(day) = peer.all_taken_back {
-            say(msg!("loans-all-taken-back", peer = &peer.peer, day))?;
+            print_message(msg!("loans-all-taken-back", peer = &peer.peer, day))?;
         } else if peer.knows_newer {
-            say_with_try(msg!("doubt-we-are-older", peer = &peer.peer))?;
+            print_with_hint(msg!("doubt-we-are-older", peer = &peer.peer))?;
         } else {
-            say_with_try(msg!("loans-unlisted", peer = &peer.peer))?;
+            print_with_hint(msg!("loans-unlisted", peer = &peer.peer))?;
         }
     }
     Ok(())
@@ -98,22 +101,23 @@ fn can_peer_read(grant: &GrantJson) -> bool {
     if is_open_and_given(grant) {
         return true;
     }
-    is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over
+    is_revocation_undelivered(grant)
+        && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over
 }
 
 fn is_open_and_given(grant: &GrantJson) -> bool {
     grant.is_open() && !grant.is_held()
 }
 
-fn is_untold(grant: &GrantJson) -> bool {
-    grant.unconfirmed.is(Unconfirmed::Untold)
+fn is_revocation_undelivered(grant: &GrantJson) -> bool {
+    grant.unconfirmed.is(UnconfirmedPurge::Untold)
 }
 
-fn sentence(path: &str, grant: &GrantJson) -> String {
+fn describe_access(path: &str, grant: &GrantJson) -> String {
     let facts = facts!(
         peer = &grant.peer,
-        thing = name_thing(path),
-        until = local_time(&grant.until),
+        thing = describe_selector(path),
+        until = format_local_time(&grant.until),
         ended = grant.ended_at
     );
     let id = match grant.state.known() {
@@ -122,17 +126,17 @@ fn sentence(path: &str, grant: &GrantJson) -> String {
         _ if grant.is_held() => "access-held",
         Some(GrantState::Active) => "access-has",
         Some(GrantState::Suspended) => "access-suspended",
-        _ if is_untold(grant) => "access-untold",
+        _ if is_revocation_undelivered(grant) => "access-untold",
         _ if grant.ended_early => "access-ended-early",
-        _ if grant.purge == Purge::Awaited => "access-had-and-has",
+        _ if grant.purge == PurgeState::Awaited => "access-had-and-has",
         _ => "access-had",
     };
-    translate(msg!(id, ..super::reading(grant, &facts)))
+    translate(msg!(id, ..super::with_readable_until(grant, &facts)))
 }
 
-async fn of_peer(session: &Session, args: AccessArgs) -> Done {
+async fn show_peer_access(session: &Session, args: AccessArgs) -> CliResult {
     let row = |grant: &GrantJson| {
-        let mut row = super::long_row(grant);
+        let mut row = super::detail_row(grant);
         // The id comes last here.
         row.rotate_left(1);
         row
@@ -140,21 +144,21 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
 
     if !is_json() {
         let peer = session.call(ShowPeer::new(&args.target)).await?;
-        print(&shown::about(&peer))?;
-        shown::say_unrecognised(&peer)?;
-        shown::say_untold(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
+        print(&descriptions::introduce(&peer))?;
+        descriptions::warn_if_unrecognised(&peer)?;
+        descriptions::print_undelivered_revocation(&peer.peer, peer.untold.as_ref(), Some(&peer))?;
     }
 
     session
-        .list(ShowAccess::new().peer(args.target), &args.page)
-        .show("no-grants", row)
+        .unpaged_listing(ShowAccess::new().peer(args.target), &args.page)
+        .print("no-grants", row)
         .await
 }
 
 /// Warns if the field does not exist: "nobody has it" would be false comfort after a typing
 /// mistake.
 async fn warn_if_unknown(session: &Session, path: &str) {
-    if let Err(CliError::Failed(failure)) = session.json(ReadFields::new([path])).await {
-        note(&with_try(failure.two_lines(lang())));
+    if let Err(CliError::Failed(failure)) = session.call_raw(ReadFields::new([path])).await {
+        eprint_line(&join_with_hint(failure.message_and_hint(lang())));
     }
 }

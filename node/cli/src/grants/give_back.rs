@@ -4,7 +4,7 @@ use allod_api::{GiveBack, ShowGrant};
 use allod_protocol::step::command::Delivery;
 use clap::Args;
 
-use crate::terminal::{Done, Session, screen::say};
+use crate::terminal::{CliResult, Session, screen::print_message};
 
 #[derive(Args)]
 pub struct GiveBackArgs {
@@ -14,9 +14,9 @@ pub struct GiveBackArgs {
 }
 
 /// Ends a grant that this node holds, and prints whether the lender was notified.
-pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
+pub async fn give_back(session: &Session, args: GiveBackArgs) -> CliResult {
     let answer = session
-        .answer(GiveBack::new(&args.grant).remove(args.remove))
+        .call_or_print_json(GiveBack::new(&args.grant).remove(args.remove))
         .await?;
     let grant = session
         .call(ShowGrant::new(args.grant).brief(true))
@@ -33,7 +33,7 @@ pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
     } else {
         "give-back-done"
     };
-    say(msg!(id, ..facts))?;
+    print_message(msg!(id, ..facts))?;
 
     if let Some(status) = answer.told.first() {
         let id = if status.state == Delivery::Delivered {
@@ -41,12 +41,12 @@ pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
         } else {
             "give-back-queued"
         };
-        say(msg!(id, ..facts))?;
+        print_message(msg!(id, ..facts))?;
     }
 
     match answer.removed {
-        Some(count) => say(msg!("gift-removed", count, ..facts)),
-        None if grant.is_gift() => say(msg!("gift-stays", ..facts)),
+        Some(count) => print_message(msg!("gift-removed", count, ..facts)),
+        None if grant.is_gift() => print_message(msg!("gift-stays", ..facts)),
         None => Ok(()),
     }
 }

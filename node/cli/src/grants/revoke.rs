@@ -16,12 +16,12 @@ use clap::Args;
 use itertools::Itertools;
 
 use crate::{
-    peers::shown,
+    peers::descriptions,
     terminal::{
-        CliError, Consent, Done, PagingArgs, Session,
-        forms::{name_thing, name_things, say_with_try},
+        CliError, CliResult, Consent, PagingArgs, Session,
+        formatting::{describe_selector, describe_selectors, print_with_hint},
         row::tabulate,
-        screen::{draw, note, print_lines, say},
+        screen::{eprint_line, print_lines, print_message, render_table},
     },
 };
 
@@ -39,7 +39,7 @@ pub struct RevokeArgs {
 }
 
 /// Revokes what the arguments name. Only revoking all of a peer's grants needs a confirmation.
-pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
+pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
     let target = args.target;
     let is_partial = target.starts_with(GRANT_PREFIX) || !args.selectors.is_empty();
     // A petname contains no slash, and every path does.
@@ -57,23 +57,25 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
                 grant = target
             )));
         }
-        session.answer(RevokeGrant::new(&target)).await?
+        session
+            .call_or_print_json(RevokeGrant::new(&target))
+            .await?
     } else {
         if args.selectors.is_empty() && !args.consent.yes {
             confirm_revoking_all(session, args.consent, &target).await?;
         }
 
         session
-            .answer(RevokePeer::new(target).selectors(args.selectors))
+            .call_or_print_json(RevokePeer::new(target).selectors(args.selectors))
             .await?
     };
-    say_revoked(&answer)?;
+    print_revoked(&answer)?;
 
     if is_partial && let Some(status) = answer.told.first() {
         // A locked home may refuse to show the peer.
         let peer = session.call(ShowPeer::new(&status.peer)).await;
-        if peer.is_ok_and(|peer| peer.needs_taking_back_all()) {
-            say_with_try(msg!("loans-unlisted", peer = &status.peer))?;
+        if peer.is_ok_and(|peer| peer.needs_sweep()) {
+            print_with_hint(msg!("loans-unlisted", peer = &status.peer))?;
         }
     }
 
@@ -83,20 +85,21 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         .flat_map(|grant| &grant.selectors)
         .map(String::as_str)
         .collect_vec();
-    crate::devices::say_also_lent(session, &revoked_selectors).await
+    crate::devices::print_grants_of_other_devices(session, &revoked_selectors).await
 }
 
 /// Lists what a peer holds and asks whether to revoke it all. If it holds nothing, nobody is asked.
-async fn confirm_revoking_all(session: &Session, consent: Consent, peer: &str) -> Done {
+async fn confirm_revoking_all(session: &Session, consent: Consent, peer: &str) -> CliResult {
     // What the peer lends to us is not ours to revoke.
-    let has_grants = match preview_grants(session, consent, peer, |grant| !grant.is_held()).await {
-        Ok(has_grants) => has_grants,
-        // Revoking needs no passphrase, but listing the grants does.
-        Err(CliError::Failed(failure)) if failure.id == PASSPHRASE_NEEDED => {
-            return consent.confirm(msg!("agent-revoke-ask", peer)).await;
-        }
-        Err(error) => return Err(error),
-    };
+    let has_grants =
+        match preview_ending_grants(session, consent, peer, |grant| !grant.is_held()).await {
+            Ok(has_grants) => has_grants,
+            // Revoking needs no passphrase, but listing the grants does.
+            Err(CliError::Failed(failure)) if failure.id == PASSPHRASE_NEEDED => {
+                return consent.confirm(msg!("agent-revoke-ask", peer)).await;
+            }
+            Err(error) => return Err(error),
+        };
     if has_grants {
         return consent.confirm(msg!("revoke-ask", peer)).await;
     }
@@ -108,22 +111,22 @@ async fn confirm_revoking_all(session: &Session, consent: Consent, peer: &str) -
     Ok(())
 }
 
-fn say_revoked(answer: &RevokedJson) -> Done {
+fn print_revoked(answer: &RevokedJson) -> CliResult {
     let peer = answer.told.first().map_or("", |status| &status.peer);
     let revoked = &answer.revoked;
     if revoked.is_empty() {
-        say(msg!("revoke-everything", peer))?;
-        super::say_heard(&answer.told, None)?;
-        return say(msg!("revoke-limits", peer));
+        print_message(msg!("revoke-everything", peer))?;
+        super::print_revocation_status(&answer.told, None)?;
+        return print_message(msg!("revoke-limits", peer));
     }
 
     print_revoked_selectors(answer, peer)?;
     for lent in &answer.still_lent {
-        say_with_try(msg!(
+        print_with_hint(msg!(
             "revoke-still-lent",
             peer,
             grant = &lent.grant,
-            thing = name_thing(&plain(&lent.selector))
+            thing = describe_selector(&plain(&lent.selector))
         ))?;
     }
 
@@ -134,16 +137,19 @@ fn say_revoked(answer: &RevokedJson) -> Done {
         return Ok(());
     }
 
-    super::say_heard(&answer.told, Some(answer))?;
-    print_lines(crate::recipients::reached(peer, &answer.recipients))?;
+    super::print_revocation_status(&answer.told, Some(answer))?;
+    print_lines(crate::recipients::describe_for_grant(
+        peer,
+        &answer.recipients,
+    ))?;
     if answer.downloaded {
-        say(msg!("revoke-downloaded", peer))?;
+        print_message(msg!("revoke-downloaded", peer))?;
     }
-    say(msg!("revoke-limits", peer))
+    print_message(msg!("revoke-limits", peer))
 }
 
 /// Prints what the peer no longer gets. Grants with the same outcome share one line.
-fn print_revoked_selectors(answer: &RevokedJson, peer: &str) -> Done {
+fn print_revoked_selectors(answer: &RevokedJson, peer: &str) -> CliResult {
     let mut printed = HashSet::new();
     for grant in &answer.revoked {
         // The caller reports the selectors that another grant still lends.
@@ -166,7 +172,7 @@ fn print_revoked_selectors(answer: &RevokedJson, peer: &str) -> Done {
         } else {
             "revoke-done"
         };
-        say(msg!(id, peer, things = name_things(&ended)))?;
+        print_message(msg!(id, peer, things = describe_selectors(&ended)))?;
     }
     Ok(())
 }
@@ -182,37 +188,40 @@ fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
         .any(|lent| overlap(&lent, &revoked))
 }
 
-/// Whether the peer may have received anything under the grant, also from another copy of this home.
+/// Whether the peer may have received anything under the grant, also from another copy of this
+/// home.
 fn may_have_received(answer: &RevokedJson, revoked: &RevokedGrantJson) -> bool {
     revoked.delivered_through > 0 || answer.may_hold_unlisted
 }
 
 /// The active and suspended grants to or from a peer.
-pub async fn open_grants(
+pub async fn fetch_open_grants(
     session: &Session,
     peer: &str,
     is_relevant: impl Fn(&GrantJson) -> bool,
-) -> Done<Vec<GrantJson>> {
+) -> CliResult<Vec<GrantJson>> {
     // The oldest come first and ended grants are mixed in, so all pages are read.
-    let mut pages = session.pages(ListGrants::new().peer(peer), &PagingArgs::default());
-    let mut grants = pages.all().await?;
+    let mut pages = session.paged_listing(ListGrants::new().peer(peer), &PagingArgs::default());
+    let mut grants = pages.fetch_all().await?;
     grants.retain(|grant| grant.is_open() && is_relevant(grant));
     Ok(grants)
 }
 
 /// Returns whether any open grant would end. If the person will be prompted, also lists those
 /// grants on stderr.
-pub async fn preview_grants(
+pub async fn preview_ending_grants(
     session: &Session,
     consent: Consent,
     peer: &str,
     is_relevant: impl Fn(&GrantJson) -> bool,
-) -> Done<bool> {
-    let open = open_grants(session, peer, is_relevant).await?;
-    if consent.is_asked() {
-        note(&shown::about(&session.call(ShowPeer::new(peer)).await?));
+) -> CliResult<bool> {
+    let open = fetch_open_grants(session, peer, is_relevant).await?;
+    if consent.will_prompt() {
+        eprint_line(&descriptions::introduce(
+            &session.call(ShowPeer::new(peer)).await?,
+        ));
         if !open.is_empty() {
-            note(&draw(tabulate(&open, super::row)));
+            eprint_line(&render_table(tabulate(&open, super::summary_row)));
         }
     }
     Ok(!open.is_empty())

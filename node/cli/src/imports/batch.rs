@@ -33,28 +33,31 @@ use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{queue::FileQueue, table_map};
 use crate::terminal::{
-    CliError, Done, Explained, Session, answers, asking,
+    CliError, CliResult, ExplainError, Session,
     error::AtPath,
     progress::with_progress,
-    screen::{is_json, lang, notice, remark, remark_line, with_try},
+    prompt, response,
+    screen::{
+        eprint_line_unless_json, eprint_message, eprint_unless_json, is_json, join_with_hint, lang,
+    },
 };
 
 /// The largest file that the node accepts.
 const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
 /// How much of a file is read and sent at once.
-const PIECE_BYTES: usize = 64 * 1024;
+const CHUNK_BYTES: usize = 64 * 1024;
 /// The node's refusal of a file that no reader takes.
-const UNKNOWN: &str = "node-import-unknown";
+const UNKNOWN_FORMAT: &str = "node-import-unknown";
 /// How many unreadable files in folders and archives are named in text output. JSON lists all.
 const LEFT_OUT_SHOWN: u64 = 20;
 
 /// The files of one command.
-pub struct Batch<'c> {
+pub struct ImportBatch<'c> {
     session: &'c Session,
     args: &'c ImportArgs,
     /// The files with held-back values, by position and name, each with the map that the person
     /// confirmed.
-    held: BTreeMap<(usize, String), Option<String>>,
+    held_back: BTreeMap<(usize, String), Option<String>>,
 }
 
 /// The result of importing all files.
@@ -78,7 +81,7 @@ struct Failures {
 
 /// Why a file is sent.
 #[derive(Clone, Copy)]
-enum Sending<'m> {
+enum Attempt<'m> {
     /// For the first time, as the options say.
     First,
     /// To see how this map reads it.
@@ -92,28 +95,28 @@ enum Sending<'m> {
     },
 }
 
-impl<'c> Batch<'c> {
+impl<'c> ImportBatch<'c> {
     pub const fn new(session: &'c Session, args: &'c ImportArgs) -> Self {
         Self {
             session,
             args,
-            held: BTreeMap::new(),
+            held_back: BTreeMap::new(),
         }
     }
 
     /// Imports all files. A file that fails does not stop the others, unless the node is gone or
     /// locked.
-    pub async fn bring(&mut self) -> Done<BatchOutcome> {
+    pub async fn import_all(&mut self) -> CliResult<BatchOutcome> {
         let mut totals = ImportedJson::default();
         let mut failures = Failures::default();
-        let mut files = FileQueue::behind(&self.args.file);
+        let mut files = FileQueue::new(&self.args.file);
         for index in 0.. {
             let Some(file) = files.next().await? else {
                 break;
             };
 
             let answer = self
-                .ask_and_send(index, &file, totals.import.as_deref())
+                .import_file(index, &file, totals.import.as_deref())
                 .await;
             let is_only_file = file.is_named && self.args.file.len() == 1 && index == 0;
             if is_only_file {
@@ -125,13 +128,13 @@ impl<'c> Batch<'c> {
 
             let table = match &answer {
                 Ok(answer) => answer.table.clone(),
-                Err(error) => table_map::of_refusal(error),
+                Err(error) => table_map::table_from_error(error),
             };
             let (state, records) = match answer {
                 Ok(answer) => {
                     let records = answer.records;
                     if !file.is_named && answer.originals.is_none() {
-                        remark(msg!(
+                        eprint_unless_json(msg!(
                             "import-file-read",
                             name = plain(&file.name),
                             count = records
@@ -158,7 +161,7 @@ impl<'c> Batch<'c> {
         }
 
         if failures.left_out > LEFT_OUT_SHOWN {
-            remark(msg!(
+            eprint_unless_json(msg!(
                 "import-and-more",
                 count = failures.left_out - LEFT_OUT_SHOWN
             ));
@@ -190,18 +193,18 @@ impl<'c> Batch<'c> {
         failure: crate::terminal::error::Failure,
     ) {
         let name = plain(&file.name);
-        let (problem, hint) = failure.two_lines(lang());
-        if !file.is_named && failure.id == UNKNOWN {
+        let (problem, hint) = failure.message_and_hint(lang());
+        if !file.is_named && failure.id == UNKNOWN_FORMAT {
             // Folders and archives usually contain some files of other formats.
             failures.left_out += 1;
             if failures.left_out <= LEFT_OUT_SHOWN {
-                remark_line(&format!("{name}: {problem}"));
+                eprint_line_unless_json(&format!("{name}: {problem}"));
             }
         } else if failure.id == FILE_STOPPED {
             // This message names the file itself.
-            remark_line(&with_try((problem, hint)));
+            eprint_line_unless_json(&join_with_hint((problem, hint)));
         } else {
-            remark_line(&with_try((format!("{name}: {problem}"), hint)));
+            eprint_line_unless_json(&join_with_hint((format!("{name}: {problem}"), hint)));
         }
 
         let needs_answers = table.is_some_and(|table| self.is_worth_asking(file, table));
@@ -215,15 +218,15 @@ impl<'c> Batch<'c> {
     }
 
     /// Resends the files with held-back values after the person has agreed.
-    pub async fn again_with_yes(&self, import: Option<&str>) -> Done<Vec<ImportedJson>> {
+    pub async fn resend_held_back(&self, import: Option<&str>) -> CliResult<Vec<ImportedJson>> {
         let mut answers = Vec::new();
-        let mut files = FileQueue::behind(&self.args.file);
+        let mut files = FileQueue::new(&self.args.file);
         for index in 0.. {
             let Some(file) = files.next().await? else {
                 break;
             };
-            if let Some(map) = self.held.get(&(index, file.name.clone())) {
-                let attempt = Sending::Answered {
+            if let Some(map) = self.held_back.get(&(index, file.name.clone())) {
+                let attempt = Attempt::Answered {
                     map: map.as_deref(),
                     yes: true,
                     replace: false,
@@ -241,27 +244,27 @@ impl<'c> Batch<'c> {
     }
 
     /// Sends a file, and asks about it if it is a table that the node is not sure of.
-    async fn ask_and_send(
+    async fn import_file(
         &mut self,
         index: usize,
         file: &InputFile,
         import: Option<&str>,
-    ) -> Done<ImportedJson> {
+    ) -> CliResult<ImportedJson> {
         let mut map = None;
-        let mut answer = self.send(file, Sending::First, import).await;
-        let table = answer.as_ref().err().and_then(table_map::of_refusal);
+        let mut answer = self.send(file, Attempt::First, import).await;
+        let table = answer.as_ref().err().and_then(table_map::table_from_error);
         match table.filter(|table| self.is_worth_asking(file, table)) {
-            Some(table) if asking::has_terminal() => {
+            Some(table) if prompt::has_terminal() => {
                 let id = if table.unsure.is_empty() {
                     "table-asked"
                 } else {
                     "table-unsure"
                 };
-                notice(msg!(id, file = &file.name));
+                eprint_message(msg!(id, file = &file.name));
                 let preview = async |map: String| self.preview_with_map(file, map).await;
-                map = Some(table_map::ask(table, preview).await?);
+                map = Some(table_map::ask_for_map(table, preview).await?);
 
-                let attempt = Sending::Answered {
+                let attempt = Attempt::Answered {
                     map: map.as_deref(),
                     yes: self.args.yes,
                     replace: false,
@@ -275,21 +278,21 @@ impl<'c> Batch<'c> {
                     answer.table = None;
                 }
             }
-            Some(table) if !is_json() => table_map::explain(&table),
+            Some(table) if !is_json() => table_map::print_map_help(&table),
             _ => {}
         }
 
         if let Err(CliError::Failed(failure)) = &answer
             && failure.id == IMPORT_CONTRADICTS
-            && asking::has_terminal()
+            && prompt::has_terminal()
         {
-            let (problem, _) = failure.two_lines(lang());
-            remark_line(&problem);
-            if !asking::ask_yes_no("import-replace-ask").await? {
+            let (problem, _) = failure.message_and_hint(lang());
+            eprint_line_unless_json(&problem);
+            if !prompt::ask_yes_no("import-replace-ask").await? {
                 return Err(CliError::failed(Code::Declined, "cli-not-confirmed"));
             }
 
-            let attempt = Sending::Answered {
+            let attempt = Attempt::Answered {
                 map: map.as_deref(),
                 yes: false,
                 replace: true,
@@ -299,16 +302,16 @@ impl<'c> Batch<'c> {
 
         let answer = answer?;
         if !answer.held_back.is_empty() {
-            self.held.insert((index, file.name.clone()), map);
+            self.held_back.insert((index, file.name.clone()), map);
         }
         Ok(answer)
     }
 
     /// Returns how the node reads a table with this map, without importing it.
-    async fn preview_with_map(&self, file: &InputFile, map: String) -> Done<Understood> {
-        match self.send(file, Sending::Preview(&map), None).await {
+    async fn preview_with_map(&self, file: &InputFile, map: String) -> CliResult<Understood> {
+        match self.send(file, Attempt::Preview(&map), None).await {
             // The node returns a preview as a refusal that carries the table.
-            Err(error) => table_map::of_refusal(&error).ok_or(error),
+            Err(error) => table_map::table_from_error(&error).ok_or(error),
             // A file that is not a table has no rows to show.
             Ok(_) => Ok(Understood {
                 map,
@@ -321,17 +324,21 @@ impl<'c> Batch<'c> {
     fn build_request(
         &self,
         file: &InputFile,
-        sending: Sending<'_>,
+        sending: Attempt<'_>,
         import: Option<&str>,
-    ) -> Done<ImportFile> {
+    ) -> CliResult<ImportFile> {
         let args = self.args;
         let (confirmed_map, ask, dry_run, yes) = match sending {
-            Sending::First => (None, args.ask, args.dry_run, args.yes),
-            Sending::Preview(map) => (Some(map), true, true, false),
-            Sending::Answered { map, yes, .. } => (map, false, args.dry_run, yes),
+            Attempt::First => (None, args.ask, args.dry_run, args.yes),
+            Attempt::Preview(map) => (Some(map), true, true, false),
+            Attempt::Answered { map, yes, .. } => (map, false, args.dry_run, yes),
         };
-        let map_from_file = args.map.as_deref().map(table_map::text).transpose()?;
-        let replace = matches!(sending, Sending::Answered { replace: true, .. });
+        let map_from_file = args
+            .map
+            .as_deref()
+            .map(table_map::read_map_file)
+            .transpose()?;
+        let replace = matches!(sending, Attempt::Answered { replace: true, .. });
 
         // A map from the person's answers already names the kind.
         let kind = if confirmed_map.is_some() {
@@ -361,32 +368,34 @@ impl<'c> Batch<'c> {
     async fn send(
         &self,
         file: &InputFile,
-        sending: Sending<'_>,
+        sending: Attempt<'_>,
         import: Option<&str>,
-    ) -> Done<ImportedJson> {
+    ) -> CliResult<ImportedJson> {
         let Self { session, args, .. } = self;
         let request = self.build_request(file, sending, import)?;
 
         match &file.content {
             Content::OnDisk(path) => self.upload_from_disk(&request, path).await,
-            Content::Unpacked(bytes) => self.upload(&request, Body::whole(bytes.clone())).await,
+            Content::Unpacked(bytes) => {
+                self.upload(&request, Body::from_bytes(bytes.clone())).await
+            }
             Content::Mail(survey) => {
                 send_survey(&session.client, &file.name, survey, import, args.dry_run)
                     .await
-                    .explained(session)
+                    .explain_error(session)
             }
-            Content::Stopped(why) => Err(Failure::stopped(*why, &file.name).into()),
+            Content::Stopped(why) => Err(Failure::from_stopped_reader(*why, &file.name).into()),
             Content::LeftOut(format) => Err(CliError::failed(
                 Code::Invalid,
-                msg!(UNKNOWN, looks_like = format.as_str()),
+                msg!(UNKNOWN_FORMAT, looks_like = format.as_str()),
             )),
         }
     }
 
-    async fn upload(&self, request: &ImportFile, body: Body) -> Done<ImportedJson> {
+    async fn upload(&self, request: &ImportFile, body: Body) -> CliResult<ImportedJson> {
         let call = request.to_call().untyped();
         let answer = self.session.client.upload(call, body).await;
-        answers::read(&answer.explained(self.session)?)
+        response::parse(&answer.explain_error(self.session)?)
     }
 
     /// Streams a file to the node, and shows the progress.
@@ -394,7 +403,7 @@ impl<'c> Batch<'c> {
         &self,
         request: &ImportFile,
         path: &std::path::Path,
-    ) -> Done<ImportedJson> {
+    ) -> CliResult<ImportedJson> {
         let file = File::open(path).await.at_path(path)?;
         let size = file.metadata().await.at_path(path)?.len();
         if size > FILE_MAX_BYTES {
@@ -406,13 +415,13 @@ impl<'c> Batch<'c> {
             return Err(CliError::failed(Code::TooLarge, message));
         }
 
-        let progress = Arc::new(Reading::default());
-        let call = self.upload(request, body(file, Arc::clone(&progress)));
-        let answer = with_progress(call, &progress.sent, size).await;
+        let progress = Arc::new(UploadProgress::default());
+        let call = self.upload(request, streaming_body(file, Arc::clone(&progress)));
+        let answer = with_progress(call, &progress.sent_bytes, size).await;
 
         // A read error aborts the request. Report it as the file's error, since the node is not at
         // fault.
-        match progress.failed.get() {
+        match progress.read_error.get() {
             Some(error) => Err(CliError::file(path, error)),
             None => answer,
         }
@@ -429,24 +438,26 @@ fn unread_state(file: &InputFile) -> ImportedFileState {
 
 /// How much of a file was read, and the error that stopped the reading.
 #[derive(Default)]
-struct Reading {
-    sent: AtomicU64,
-    failed: OnceLock<io::Error>,
+struct UploadProgress {
+    sent_bytes: AtomicU64,
+    read_error: OnceLock<io::Error>,
 }
 
 /// Makes a request body that reads the file in chunks and updates `progress`.
-fn body(file: File, progress: Arc<Reading>) -> Body {
+fn streaming_body(file: File, progress: Arc<UploadProgress>) -> Body {
     let chunks = stream::unfold((file, progress), |(mut file, progress)| async move {
-        let mut chunk = vec![0; PIECE_BYTES];
+        let mut chunk = vec![0; CHUNK_BYTES];
         match file.read(&mut chunk).await {
             Ok(0) => None,
             Ok(read) => {
                 chunk.truncate(read);
-                progress.sent.fetch_add(read as u64, Ordering::Relaxed);
+                progress
+                    .sent_bytes
+                    .fetch_add(read as u64, Ordering::Relaxed);
                 Some((Ok(Frame::data(chunk.into())), (file, progress)))
             }
             Err(error) => {
-                let kind = progress.failed.get_or_init(|| error).kind();
+                let kind = progress.read_error.get_or_init(|| error).kind();
                 Some((Err(kind.into()), (file, progress)))
             }
         }

@@ -1,7 +1,7 @@
 //! The `export` command, which writes own records as JSON, vCard, CSV or iCalendar to stdout or a
 //! file, or as a ZIP file with their originals.
 //!
-//! [`Document`] writes the output page by page, and the file appears only once it is complete.
+//! [`ExportWriter`] writes the output page by page, and the file appears only once it is complete.
 
 use std::{
     io::{self, BufWriter, Write},
@@ -9,17 +9,18 @@ use std::{
 };
 
 use allod_api::{ExportRecords, ExportedJson, ZIP_FORMAT};
-use allod_client::files::{Archive, Piece, original_of};
-use allod_formats::export::{Document, ExportFormat, ORIGINALS};
+use allod_client::files::{Archive, ArchiveChunk, original_fingerprint};
+use allod_formats::export::{ExportFormat, ExportWriter, ORIGINALS_FOLDER};
 use clap::{Args, builder::PossibleValuesParser};
 use serde::Serialize;
 
 use crate::terminal::{
-    CliError, Done, Explained, Pages, PagingArgs, Session, answers,
+    CliError, CliResult, ExplainError, Pages, PagingArgs, Session,
     error::AtPath,
-    forms::safe_text,
-    new_file::{ExistingFile, NewFile},
-    screen::{end_if_json, notice, remark, say},
+    formatting::safe_text,
+    new_file::{IfExists, NewFile},
+    response,
+    screen::{end_if_json, eprint_message, eprint_unless_json, print_message},
 };
 
 #[derive(Args)]
@@ -33,7 +34,7 @@ pub struct ExportArgs {
 }
 
 /// Exports in the format that `--format` names, or else the extension of `--to`.
-pub async fn export(session: &Session, args: ExportArgs) -> Done {
+pub async fn export(session: &Session, args: ExportArgs) -> CliResult {
     let extension = args
         .to
         .as_ref()
@@ -49,7 +50,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
 
     let is_requested = |(name, format): &(&str, ExportFormat)| match &args.format {
         Some(given) => given == name,
-        None => extension.eq_ignore_ascii_case(format.file().0),
+        None => extension.eq_ignore_ascii_case(format.extension_and_media_type().0),
     };
     let (_, format) = ExportFormat::ALL
         .into_iter()
@@ -60,24 +61,24 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     }
 
     let request = ExportRecords::new().kind(args.kind.as_deref().or(format.kind()));
-    let mut pages = session.pages(request, &PagingArgs::default());
+    let mut pages = session.paged_listing(request, &PagingArgs::default());
     let Some(to) = args.to else {
         let write_error = |error: io::Error| match error.kind() {
             io::ErrorKind::BrokenPipe => CliError::PipeClosed,
             _ => error.into(),
         };
         let records = write_document(format, &mut pages, &mut io::stdout(), write_error).await?;
-        say_if_nothing(records);
+        explain_if_empty(records);
         return Ok(());
     };
 
     let write_error = |error| CliError::file(&to, &error);
-    let mut out = BufWriter::new(NewFile::begin(&to, ExistingFile::Kept)?);
+    let mut out = BufWriter::new(NewFile::create(&to, IfExists::Fail)?);
     let records = write_document(format, &mut pages, &mut out, write_error).await?;
     out.into_inner()
         .map_err(|error| write_error(error.into_error()))?
         .finish()?;
-    say_written(&to, records, None)
+    print_written(&to, records, None)
 }
 
 #[derive(Serialize)]
@@ -88,43 +89,43 @@ struct ExportFileJson {
     originals: Option<u64>,
 }
 
-fn say_written(to: &Path, records: u64, originals: Option<u64>) -> Done {
+fn print_written(to: &Path, records: u64, originals: Option<u64>) -> CliResult {
     end_if_json(&ExportFileJson {
         records,
         file: to.display().to_string(),
         originals,
     })?;
-    say(msg!("export-done", count = records, file = to.display()))?;
+    print_message(msg!("export-done", count = records, file = to.display()))?;
     if let Some(count @ 1..) = originals {
-        say(msg!("files-exported", count, folder = ORIGINALS))?;
+        print_message(msg!("files-exported", count, folder = ORIGINALS_FOLDER))?;
     }
 
-    say_if_nothing(records);
+    explain_if_empty(records);
     Ok(())
 }
 
 /// Explains an empty export: the person may have expected borrowed values in it.
-fn say_if_nothing(records: u64) {
+fn explain_if_empty(records: u64) {
     if records == 0 {
-        remark("export-nothing");
+        eprint_unless_json("export-nothing");
     }
 }
 
 /// Writes the records with their originals.
-async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf>) -> Done {
+async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf>) -> CliResult {
     let to = to.ok_or_else(|| CliError::usage("files-zip-needs-file"))?;
-    let mut file = NewFile::begin_foreign(&to)?;
+    let mut file = NewFile::create_untrusted(&to)?;
     let mut archive = Archive::begin(&session.client, kind)
         .await
-        .explained(session)?;
+        .explain_error(session)?;
     let counts = loop {
-        match archive.next().await.explained(session)? {
-            Piece::Bytes(bytes) => file.write_all(&bytes).at_path(&to)?,
-            Piece::End(counts) => break counts,
+        match archive.next().await.explain_error(session)? {
+            ArchiveChunk::Bytes(bytes) => file.write_all(&bytes).at_path(&to)?,
+            ArchiveChunk::End(counts) => break counts,
         }
     };
     file.finish()?;
-    say_written(&to, counts.records, Some(counts.originals))
+    print_written(&to, counts.records, Some(counts.originals))
 }
 
 fn format_parser() -> PossibleValuesParser {
@@ -138,35 +139,38 @@ async fn write_document(
     pages: &mut Pages<'_, ExportedJson>,
     out: &mut impl Write,
     write_error: impl Fn(io::Error) -> CliError,
-) -> Done<u64> {
-    let mut items = pages.next().await?.unwrap_or_default();
-    let mut document = Document::begin(out, format, &safe_text(&pages.about()["exported"]))
+) -> CliResult<u64> {
+    let mut items = pages.next_page().await?.unwrap_or_default();
+    let mut document = ExportWriter::begin(out, format, &safe_text(&pages.metadata()["exported"]))
         .map_err(&write_error)?;
     let mut has_originals = false;
     loop {
         for item in &items {
-            has_originals |= original_of(item).is_some();
+            has_originals |= original_fingerprint(item).is_some();
             if !document.add(item).map_err(&write_error)? {
-                notice(msg!(
+                eprint_message(msg!(
                     "export-no-day",
-                    path = answers::read::<ExportedJson>(item)?.record
+                    path = response::parse::<ExportedJson>(item)?.record
                 ));
             }
         }
 
-        let Some(next) = pages.next().await? else {
+        let Some(next) = pages.next_page().await? else {
             break;
         };
         items = next;
     }
 
-    if document.waiting > 0 {
-        remark(msg!("gifts-not-exported", count = document.waiting));
+    if document.records_with_pending_gifts > 0 {
+        eprint_unless_json(msg!(
+            "gifts-not-exported",
+            count = document.records_with_pending_gifts
+        ));
     }
     if has_originals && format == ExportFormat::Json {
-        remark("files-not-exported");
+        eprint_unless_json("files-not-exported");
     }
 
-    let (_, record_count) = document.end().map_err(write_error)?;
+    let (_, record_count) = document.finish().map_err(write_error)?;
     Ok(record_count)
 }

@@ -6,29 +6,29 @@ use std::{
     sync::{Arc, atomic::AtomicU64},
 };
 
-use allod_client::imports::files::{Content, InputFile, Opened, Unopened, last_part};
+use allod_client::imports::files::{Content, InputFile, InputFiles, UnopenedFile, file_name_of};
 use allod_formats::import::{mail::Survey, opening::Opener};
 use tokio::task::spawn_blocking;
 
-use crate::terminal::{CliError, Done, progress::with_progress};
+use crate::terminal::{CliError, CliResult, progress::with_progress};
 
 /// The files of one command, folders in the order of their names. Archives are unpacked one file at
 /// a time.
 pub struct FileQueue {
-    rest: Option<Opened>,
+    remaining: Option<InputFiles>,
     read_bytes: Arc<AtomicU64>,
     size_bytes: u64,
 }
 
 impl FileQueue {
     /// Lists the files at and below these paths. Each is opened only when its turn comes.
-    pub fn behind(paths: &[PathBuf]) -> Self {
+    pub fn new(paths: &[PathBuf]) -> Self {
         let read_bytes = Arc::default();
         let mut size_bytes = 0;
         let mut opened = Vec::new();
         let opener = Opener::default();
         for path in paths {
-            let files: Vec<_> = Unopened::within(path, usize::MAX).collect();
+            let files: Vec<_> = UnopenedFile::walk(path, usize::MAX).collect();
             size_bytes += files
                 .iter()
                 .flat_map(|file| fs::metadata(&file.path))
@@ -40,11 +40,11 @@ impl FileQueue {
             let contents = files
                 .into_iter()
                 .flat_map(move |file| file.open(&opener, &counter));
-            opened.push(with_mails_joined(Box::new(contents), last_part(path)));
+            opened.push(with_mails_joined(Box::new(contents), file_name_of(path)));
         }
 
         Self {
-            rest: Some(Box::new(opened.into_iter().flatten())),
+            remaining: Some(Box::new(opened.into_iter().flatten())),
             read_bytes,
             size_bytes,
         }
@@ -52,8 +52,8 @@ impl FileQueue {
 
     /// The next file. Reading mail may take minutes, so it shows its progress and can be
     /// interrupted.
-    pub async fn next(&mut self) -> Done<Option<InputFile>> {
-        let Some(mut remaining) = self.rest.take() else {
+    pub async fn next(&mut self) -> CliResult<Option<InputFile>> {
+        let Some(mut remaining) = self.remaining.take() else {
             return Ok(None);
         };
 
@@ -62,13 +62,13 @@ impl FileQueue {
         let opening = async { task.await.map_err(CliError::internal) };
         let (file, remaining) = with_progress(opening, &self.read_bytes, self.size_bytes).await?;
 
-        self.rest = Some(remaining);
+        self.remaining = Some(remaining);
         Ok(file)
     }
 }
 
 /// Joins the one-message files of a Maildir into one mail survey, which comes last.
-fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = InputFile> {
+fn with_mails_joined(mut files: InputFiles, name: String) -> impl Iterator<Item = InputFile> {
     let mut mails: Option<Survey> = None;
     std::iter::from_fn(move || {
         for file in files.by_ref() {

@@ -14,10 +14,10 @@ use strum::IntoEnumIterator;
 use crate::{
     files::read_text_at_most,
     terminal::{
-        asking,
-        error::{CliError, Done},
-        forms::cut_off,
-        screen::{Table, draw, lang, note, notice, translate},
+        error::{CliError, CliResult},
+        formatting::truncate,
+        prompt,
+        screen::{Table, eprint_line, eprint_message, lang, render_table, translate},
     },
 };
 
@@ -25,10 +25,10 @@ use crate::{
 const MAP_MAX_BYTES: u64 = 16 * 1024;
 
 /// The questions end after this many answers that leave the rows unreadable.
-const MISFITS_MAX: usize = 3;
+const FAILED_ANSWERS_MAX: usize = 3;
 
 /// The text of a map file.
-pub fn text(path: &Path) -> Done<String> {
+pub fn read_map_file(path: &Path) -> CliResult<String> {
     let text = read_text_at_most(path, MAP_MAX_BYTES + 1)?;
     if text.len() as u64 > MAP_MAX_BYTES {
         return Err(CliError::file(path, &io::ErrorKind::FileTooLarge.into()));
@@ -37,7 +37,7 @@ pub fn text(path: &Path) -> Done<String> {
 }
 
 /// How the node understood a table, if that is why it did not import it.
-pub fn of_refusal(error: &CliError) -> Option<Understood> {
+pub fn table_from_error(error: &CliError) -> Option<Understood> {
     let CliError::Failed(failure) = error else {
         return None;
     };
@@ -46,10 +46,10 @@ pub fn of_refusal(error: &CliError) -> Option<Understood> {
 
 /// Renders the first cells of the file. Each column becomes a line, since a bank's table is wider
 /// than a terminal.
-fn cells(table: &Understood) -> String {
+fn render_sample_cells(table: &Understood) -> String {
     const ROWS: usize = 3;
     const CELL_MAX: usize = 22;
-    let truncate_cell = |cell: &String| cut_off(cell, CELL_MAX);
+    let truncate_cell = |cell: &String| truncate(cell, CELL_MAX);
     let mut headers = vec![
         translate("table-head-number"),
         translate("table-head-title"),
@@ -69,18 +69,18 @@ fn cells(table: &Understood) -> String {
         rows.push(cells);
     }
 
-    let rendered = draw(Table::of(headers, rows));
+    let rendered = render_table(Table::new(headers, rows));
     format!("{}\n{rendered}", translate("table-cells"))
 }
 
 /// The first payments or the totals of the readings, below the sentence `heading`. It is empty if
 /// there are none.
-pub fn preview(table: &Understood, heading: &str) -> String {
+pub fn render_preview(table: &Understood, heading: &str) -> String {
     if !table.readings.is_empty() {
         return format!(
             "{}\n  {}",
             translate(heading),
-            imports::readings(table, lang()).join("\n  ")
+            imports::describe_readings(table, lang()).join("\n  ")
         );
     } else if table.rows.is_empty() {
         return String::new();
@@ -88,7 +88,7 @@ pub fn preview(table: &Understood, heading: &str) -> String {
 
     let mut rows = Vec::new();
     for payment in &table.rows {
-        let parts = imports::in_words(payment, lang());
+        let parts = imports::describe_payment(payment, lang());
         let line = parts.into_iter().filter(|part| !part.is_empty()).join(", ");
         rows.push(format!("  {line}"));
     }
@@ -97,34 +97,38 @@ pub fn preview(table: &Understood, heading: &str) -> String {
     format!(
         "{}\n{rows}\n{}",
         translate(heading),
-        imports::counts(table, lang())
+        imports::describe_counts(table, lang())
     )
 }
 
 /// Prints what is needed to write a `--map` file, for when no prompt is possible.
-pub fn explain(table: &Understood) {
+pub fn print_map_help(table: &Understood) {
     let map = table
         .map
         .lines()
         .map(|line| format!("  {}", plain(line)).trim_end().to_owned())
         .join("\n");
     let map = format!("{}\n{map}", translate("table-map"));
-    for part in [cells(table), preview(table, "table-guess"), map] {
+    for part in [
+        render_sample_cells(table),
+        render_preview(table, "table-guess"),
+        map,
+    ] {
         if !part.is_empty() {
-            note(&format!("{part}\n"));
+            eprint_line(&format!("{part}\n"));
         }
     }
 }
 
 /// Asks about what is uncertain, previews the rows, and returns the map that the person confirmed.
 /// `reread` makes the node read the file with a map, without importing it.
-pub async fn ask(
+pub async fn ask_for_map(
     mut table: Understood,
-    reread: impl AsyncFn(String) -> Done<Understood>,
-) -> Done<String> {
-    note(&cells(&table));
+    reread: impl AsyncFn(String) -> CliResult<Understood>,
+) -> CliResult<String> {
+    eprint_line(&render_sample_cells(&table));
     if !table.unsure.is_empty() && table.has_preview() {
-        note(&format!("\n{}", preview(&table, "table-guess")));
+        eprint_line(&format!("\n{}", render_preview(&table, "table-guess")));
     }
 
     let mut unanswered: BTreeSet<Topic> = table.unsure.iter().copied().collect();
@@ -143,19 +147,19 @@ pub async fn ask(
             };
 
             let is_guess = guessed.remove(&topic);
-            let answers = choose(question, is_guess).await?;
+            let answers = ask_question(question, is_guess).await?;
             let answers = answers.iter().map(String::as_str).collect_vec();
 
             let mut map = map_of(&table);
-            imports::answer(&table, &mut map, topic, &answers);
+            imports::apply_answer(&table, &mut map, topic, &answers);
             table = reread(TableMap::to_text(&map, &[])).await?;
 
             if table.unsure.contains(&topic) {
                 failed_answers += 1;
-                if failed_answers == MISFITS_MAX {
+                if failed_answers == FAILED_ANSWERS_MAX {
                     return Err(CliError::failed(Code::Invalid, "cli-table-unreadable"));
                 }
-                notice("table-does-not-fit");
+                eprint_message("table-does-not-fit");
             }
 
             unanswered.extend(&table.unsure);
@@ -171,7 +175,7 @@ pub async fn ask(
             return Ok(map.to_text(&[]));
         }
 
-        note(&format!("\n{}", preview(&table, "table-would-come")));
+        eprint_line(&format!("\n{}", render_preview(&table, "table-would-come")));
         match ask_for_verdict().await? {
             Verdict::Accept => return Ok(map.to_text(&[])),
             Verdict::Reject => return Err(CliError::failed(Code::Declined, "cli-not-confirmed")),
@@ -187,9 +191,9 @@ enum Verdict {
     Change,
 }
 
-async fn ask_for_verdict() -> Done<Verdict> {
+async fn ask_for_verdict() -> CliResult<Verdict> {
     loop {
-        let answer = asking::line(format!("{} ", translate("table-confirm"))).await?;
+        let answer = prompt::ask_line(format!("{} ", translate("table-confirm"))).await?;
         match answer.trim().to_lowercase().as_str() {
             "y" | "yes" | "o" | "oui" => return Ok(Verdict::Accept),
             "" | "n" | "no" | "non" => return Ok(Verdict::Reject),
@@ -235,11 +239,11 @@ fn parse_selection(typed: &str, options: &[NumberedOption<'_>]) -> Option<Vec<St
 }
 
 /// Asks one question until the answer is among its options, and returns the chosen values.
-async fn choose(question: &Question, is_guess: bool) -> Done<Vec<String>> {
+async fn ask_question(question: &Question, is_guess: bool) -> CliResult<Vec<String>> {
     let options = number_options(question);
-    note(&format!("\n{}", question.text));
+    eprint_line(&format!("\n{}", question.text));
     for option in &options {
-        note(&format!("  {:>2}  {}", option.number, option.label));
+        eprint_line(&format!("  {:>2}  {}", option.number, option.label));
     }
 
     let default = if is_guess && !question.is_column() {
@@ -264,7 +268,7 @@ async fn choose(question: &Question, is_guess: bool) -> Done<Vec<String>> {
     });
 
     loop {
-        let line = asking::line(format!("{prompt}{hint}{}", translate("label-colon"))).await?;
+        let line = prompt::ask_line(format!("{prompt}{hint}{}", translate("label-colon"))).await?;
         let typed = if line.trim().is_empty() {
             default.as_str()
         } else {

@@ -8,8 +8,11 @@ use clap::Args;
 
 use super::letter_of;
 use crate::terminal::{
-    CliError, Consent, Done, Session,
-    screen::{json_or, lang, note, note_lines, notice, print, say, translate},
+    CliError, CliResult, Consent, Session,
+    screen::{
+        eprint_line, eprint_lines, eprint_message, lang, parse_or_print_json, print, print_message,
+        translate,
+    },
 };
 
 #[derive(Args)]
@@ -32,13 +35,13 @@ pub async fn send(
         again,
         consent,
     }: SendArgs,
-) -> Done {
+) -> CliResult {
     let lang = lang();
     // A person at the terminal is warned and asked. `--yes` alone does not answer that question.
-    let again = again || consent.is_asked();
+    let again = again || consent.will_prompt();
     let draft = letter_of(
         &session
-            .json(
+            .call_raw(
                 SendLetter::new(&request)
                     .from(from)
                     .again(again)
@@ -52,23 +55,25 @@ pub async fn send(
         .clone()
         .ok_or_else(|| CliError::internal("the answer has no mail"))?;
     let proceeding = &draft.proceeding;
-    let place = draft.proceeding.newest();
+    let place = draft.proceeding.newest_letter_index();
     let from = outgoing.from.concat();
     let facts = facts!(from = &from, to = &outgoing.to);
-    if consent.has_reader() {
+    if consent.has_human_reader() {
         let step = &proceeding.steps[place];
-        step.letter.iter().for_each(|letter| note(&letter.text()));
-        for copy in proceeding.enclosed(place) {
-            note(&format!(
+        step.letter
+            .iter()
+            .for_each(|letter| eprint_line(&letter.text()));
+        for copy in proceeding.enclosures(place) {
+            eprint_line(&format!(
                 "{}\n\n{}",
                 translate("letter-mail-encloses"),
                 copy.text()
             ));
         }
 
-        note_lines(wording::warnings(&draft, lang, step));
-        note_lines(wording::mishap_note(&draft, lang));
-        notice(msg!("letter-mail-goes", ..facts));
+        eprint_lines(wording::warnings(&draft, lang, step));
+        eprint_lines(wording::mishap_note(&draft, lang));
+        eprint_message(msg!("letter-mail-goes", ..facts));
     }
 
     let question = match proceeding.outcome_at(&outgoing.to) {
@@ -81,10 +86,10 @@ pub async fn send(
         .from(from)
         .fingerprint(outgoing.fingerprint)
         .again(proceeding.is_in_doubt());
-    let answer = session.json_within(asked, SEND_DEADLINE).await?;
-    let sent: MailedRequestJson = json_or(&answer)?;
+    let answer = session.call_raw_within(asked, SEND_DEADLINE).await?;
+    let sent: MailedRequestJson = parse_or_print_json(&answer)?;
 
-    say(msg!(
+    print_message(msg!(
         if sent.in_sent_folder {
             "letter-mail-sent"
         } else {
@@ -95,7 +100,7 @@ pub async fn send(
     let view = letter_of(&answer)?;
     print(&format!("{}.", wording::title(&view, lang)))?;
 
-    print(&wording::say(
+    print(&wording::sentence(
         &view,
         lang,
         "letter-how-replies",
@@ -104,11 +109,11 @@ pub async fn send(
 }
 
 /// Shows a reply that may be a stranger's, and asks before it is filed.
-pub async fn confirm_reply(view: &LetterJson, reply: &LetterReply, consent: Consent) -> Done {
+pub async fn confirm_reply(view: &LetterJson, reply: &LetterReply, consent: Consent) -> CliResult {
     if reply.sure || consent.yes {
         return Ok(());
-    } else if consent.has_reader() {
-        note(&lines(view, reply).join("\n"));
+    } else if consent.has_human_reader() {
+        eprint_line(&lines(view, reply).join("\n"));
     }
     consent.confirm("letter-reply-ask").await
 }

@@ -8,8 +8,8 @@ use allod_messages::{letters::moving, plain};
 use clap::Args;
 
 use crate::terminal::{
-    Consent, Done, Session,
-    screen::{end_if_json, labelled, lang, note, notice, print, translate},
+    CliResult, Consent, Session,
+    screen::{end_if_json, eprint_line, eprint_message, labelled, lang, print, translate},
 };
 
 #[derive(Args)]
@@ -58,7 +58,7 @@ pub async fn run(
         step,
         consent,
     }: MovingArgs,
-) -> Done {
+) -> CliResult {
     let lang = lang().as_str();
     let lines = [
         ("street", plan.street),
@@ -99,17 +99,17 @@ pub async fn run(
 }
 
 /// Says what changes, when and for whom, and asks.
-async fn confirm(view: &MoveJson, consent: Consent) -> Done {
-    if consent.required()?.has_reader() {
-        note(&new_address(view));
-        notice(moving::effect(view, lang()));
+async fn confirm(view: &MoveJson, consent: Consent) -> CliResult {
+    if consent.require_obtainable()?.has_human_reader() {
+        eprint_line(&new_address(view));
+        eprint_message(moving::effect(view, lang()));
         let followers = Vec::from_iter(view.items.iter().filter(|task| task.follows));
         if !followers.is_empty() {
-            note(&labelled(translate("moving-followers"), names(&followers)));
+            eprint_line(&labelled(translate("moving-followers"), names(&followers)));
         }
         let told = view.in_state(&[MoveTaskState::Outdated]);
         if !told.is_empty() {
-            notice(msg!("moving-announced", names = names(&told)));
+            eprint_message(msg!("moving-announced", names = names(&told)));
         }
     }
     consent.confirm("moving-ask").await
@@ -149,7 +149,7 @@ fn checklist(view: &MoveJson) -> Vec<String> {
                 format!("{} [{handle}]", task.company)
             });
             let line = if is_planned {
-                labelled(name, translate(moving::state(task, view.stage)))
+                labelled(name, translate(moving::task_state_id(task, view.stage)))
             } else {
                 name
             };
@@ -164,7 +164,7 @@ fn checklist(view: &MoveJson) -> Vec<String> {
         MoveStage::Unplanned => &["moving-how-plan"],
         MoveStage::Restored | MoveStage::Edited => &["moving-how-confirm", "moving-how-change"],
         MoveStage::Waiting => &["moving-how-write", "moving-how-tick", "moving-how-change"],
-        _ if view.open().next().is_none() => &[],
+        _ if view.open_tasks().next().is_none() => &[],
         MoveStage::Cancelled => &["moving-how-tick"],
         MoveStage::Moved | MoveStage::Done => &["moving-how-write", "moving-how-tick"],
     };

@@ -8,8 +8,8 @@ use allod_messages::letters::contracts::{self, country_of};
 use clap::{Args, ValueEnum};
 
 use crate::terminal::{
-    CliError, Consent, Done, Session, asking,
-    screen::{is_json, labelled, lang, note, notice, translate},
+    CliError, CliResult, Consent, Session, prompt,
+    screen::{eprint_line, eprint_message, is_json, labelled, lang, translate},
 };
 
 #[derive(Args)]
@@ -37,7 +37,7 @@ impl NoticeOptions {
         RequestRight { who, text, .. }: &RequestRight,
         law: Option<Law>,
         consent: Consent,
-    ) -> Done<(NoticeRequest, bool)> {
+    ) -> CliResult<(NoticeRequest, bool)> {
         let lang = lang();
         let known = session.call(ShowCancelling::new(who)).await?;
         let kind = match self.kind {
@@ -51,10 +51,10 @@ impl NoticeOptions {
         };
 
         if !is_json() && self.by.is_none() {
-            for by in contracts::instead(&contract) {
+            for by in contracts::ways_without_letter(&contract) {
                 let facts = facts!(peer = &known.company.company, who);
-                notice(msg!(format!("letter-instead-{}", by.word()), ..facts));
-                notice(msg!(
+                eprint_message(msg!(format!("letter-instead-{}", by.word()), ..facts));
+                eprint_message(msg!(
                     "letter-how-instead",
                     kind = kind.word(),
                     by = by.word(),
@@ -62,9 +62,9 @@ impl NoticeOptions {
                 ));
             }
 
-            note(&contracts::rule_note(&contract, lang));
+            eprint_line(&contracts::rule_note(&contract, lang));
             if known.country.is_empty() && law.is_none() {
-                notice("letter-how-country");
+                eprint_message("letter-how-country");
             }
         }
 
@@ -72,13 +72,13 @@ impl NoticeOptions {
             self.number = known.company.number;
         }
 
-        if self.number.is_none() && text.is_empty() && self.by.is_none() && consent.is_asked() {
+        if self.number.is_none() && text.is_empty() && self.by.is_none() && consent.will_prompt() {
             let question = translate(if kind.is_tenancy() {
                 "letter-home"
             } else {
                 "letter-number"
             });
-            self.number = Some(asking::line(labelled(question, "")).await?);
+            self.number = Some(prompt::ask_line(labelled(question, "")).await?);
         }
 
         let [reason, price] = [&self.reason, &self.price].map(|typed| typed.as_text().to_owned());
@@ -95,10 +95,10 @@ impl NoticeOptions {
 }
 
 /// A guess is never taken without an answer, since the wrong kind may give an invalid notice.
-async fn ask_kind(known: &CancellingJson, consent: Consent) -> Done<ContractKind> {
+async fn ask_kind(known: &CancellingJson, consent: Consent) -> CliResult<ContractKind> {
     let guess = known.guess.map(ContractKind::word).unwrap_or_default();
     let facts = facts!(peer = &known.company.company, guess = &guess);
-    if !consent.is_asked() {
+    if !consent.will_prompt() {
         return Err(CliError::usage(msg!("letter-needs-kind", ..facts)));
     }
 
@@ -106,7 +106,7 @@ async fn ask_kind(known: &CancellingJson, consent: Consent) -> Done<ContractKind
         .iter()
         .map(|kind| kind.word())
     {
-        note(&format!(
+        eprint_line(&format!(
             "  {word:13} {}",
             translate(format!("letter-kind-{word}"))
         ));
@@ -114,7 +114,7 @@ async fn ask_kind(known: &CancellingJson, consent: Consent) -> Done<ContractKind
 
     loop {
         let typed =
-            asking::line(format!("{} ", translate(msg!("letter-ask-kind", ..facts)))).await?;
+            prompt::ask_line(format!("{} ", translate(msg!("letter-ask-kind", ..facts)))).await?;
         if let Ok(kind) = ContractKind::from_str(
             if typed.trim().is_empty() {
                 &guess

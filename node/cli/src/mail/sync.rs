@@ -5,8 +5,8 @@ use allod_client::IMPORT_DEADLINE;
 use clap::Args;
 
 use crate::terminal::{
-    Done, Session,
-    screen::{json_or, print_lines, say, translate_those},
+    CliResult, Session,
+    screen::{parse_or_print_json, print_lines, print_message, translate_applicable},
 };
 
 #[derive(Args)]
@@ -14,20 +14,20 @@ pub struct SyncArgs {
     address: Option<String>,
 }
 
-pub async fn sync(session: &Session, args: SyncArgs) -> Done {
+pub async fn sync(session: &Session, args: SyncArgs) -> CliResult {
     let request = SyncMail {
         mailbox: args.address,
     };
-    let answer = session.json_within(request, IMPORT_DEADLINE).await?;
-    let accounts: Items<MailSyncedJson> = json_or(&answer)?;
+    let answer = session.call_raw_within(request, IMPORT_DEADLINE).await?;
+    let accounts: Items<MailSyncedJson> = parse_or_print_json(&answer)?;
     if accounts.items.is_empty() {
-        return say("reading-no-mailbox");
+        return print_message("reading-no-mailbox");
     }
     accounts.items.into_iter().try_for_each(print_synced)
 }
 
 /// Prints what was new in one account, and what was skipped.
-fn print_synced(synced: MailSyncedJson) -> Done {
+fn print_synced(synced: MailSyncedJson) -> CliResult {
     let MailNewJson {
         mails,
         companies,
@@ -46,17 +46,17 @@ fn print_synced(synced: MailSyncedJson) -> Done {
     } else {
         "reading-new"
     };
-    say(msg!(id, ..facts))?;
+    print_message(msg!(id, ..facts))?;
 
     let hints = [
         ("reading-companies", companies > 0),
         ("reading-documents", documents > 0),
         ("reading-replies", replies > 0),
     ];
-    print_lines(translate_those(&hints, &facts))?;
+    print_lines(translate_applicable(&hints, &facts))?;
 
     for skipped in synced.skipped {
-        say(msg!(skipped.why.message(), where = skipped.place))?;
+        print_message(msg!(skipped.why.message_id(), where = skipped.place))?;
     }
     Ok(())
 }

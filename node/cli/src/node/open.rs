@@ -7,45 +7,45 @@ use allod_client::{ClientError, first_visit};
 use allod_platform::desktop;
 
 use crate::terminal::{
-    CliError, Done, Session, arguments, background,
-    screen::{end_if_json, is_json, print, say, translate},
+    CliError, CliResult, Session, arguments, background,
+    screen::{end_if_json, is_json, print, print_message, translate},
 };
 
 /// Opens the node's page in the browser, or prints its link.
-pub async fn open(session: &Session, args: arguments::Open) -> Done {
+pub async fn open(session: &Session, args: arguments::OpenArgs) -> CliResult {
     let url = match session.client.call(OpenPage::new()).await {
         Ok(opened) => opened.url,
-        Err(ClientError::NotRunning) => match first_visit::link_to(&session.home).await {
+        Err(ClientError::NotRunning) => match first_visit::fetch_link(&session.home).await {
             Some(link) => link,
-            None => start(session)
+            None => start_node(session)
                 .await
-                .inspect_err(|_| tell(&args, "open-failed-how"))?,
+                .inspect_err(|_| notify_failure(&args, "open-failed-how"))?,
         },
-        Err(error) => return Err(session.explain(error)),
+        Err(error) => return Err(session.to_cli_error(error)),
     };
 
     let url = match &args.link {
         // A link from a company's web site is passed to the page, where the person reviews it.
         // Nothing happens automatically.
-        Some(link) => Url::new(&url).with("link", link).as_str().to_owned(),
+        Some(link) => Url::new(&url).with_param("link", link).as_str().to_owned(),
         None => url,
     };
     end_if_json(&OpenedJson { url: url.clone() })?;
 
     if args.print || !desktop::browse(&url) {
-        tell(&args, "open-no-browser");
+        notify_failure(&args, "open-no-browser");
         print(&url)?;
         return if args.print {
             Ok(())
         } else {
-            say("open-by-hand")
+            print_message("open-by-hand")
         };
     }
-    say("open-done")
+    print_message("open-done")
 }
 
 /// Shows a failure as a notification, since a start from the menu has no terminal.
-fn tell(args: &arguments::Open, message_id: &str) {
+fn notify_failure(args: &arguments::OpenArgs, message_id: &str) {
     if !args.print && !is_json() && !io::stderr().is_terminal() {
         let _ = desktop::notification::Notification::show(
             &translate("cli-open-failed"),
@@ -56,7 +56,7 @@ fn tell(args: &arguments::Open, message_id: &str) {
 }
 
 /// Starts a node that outlives this command, and returns a link to its page.
-async fn start(session: &Session) -> Done<String> {
+async fn start_node(session: &Session) -> CliResult<String> {
     let log = tempfile::tempfile().map_err(CliError::internal)?;
     let first_line = background::start_locked_node(&session.home, &[], log).await?;
     if let Some(url) = first_line["page"].as_str() {

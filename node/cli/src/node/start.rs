@@ -17,7 +17,7 @@ use allod_core::{
 };
 use allod_home::{config::Settings, init};
 use allod_messages::for_shell;
-use allod_platform::file::shown;
+use allod_platform::file::display_path;
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use serde::Serialize;
@@ -25,8 +25,8 @@ use tokio::time::{sleep, timeout};
 
 use super::unlock_with_passphrase;
 use crate::terminal::{
-    CliError, Done, Session, background,
-    screen::{end_if_json, say},
+    CliError, CliResult, Session, background,
+    screen::{end_if_json, print_message},
 };
 
 /// The node's log, in the home.
@@ -35,7 +35,7 @@ const LOG_FILE: &str = "log/node.log";
 const LOG_KEPT_MAX_BYTES: u64 = 1024 * 1024;
 /// How long a node that somebody else has just started may take to answer. Opening a large store
 /// takes seconds.
-const OTHER_START_WITHIN: Duration = Duration::from_secs(60);
+const CONCURRENT_START_TIMEOUT: Duration = Duration::from_secs(60);
 const POLL_EVERY: Duration = Duration::from_millis(50);
 
 #[derive(Args)]
@@ -61,7 +61,7 @@ struct StartedJson {
 }
 
 /// Starts the node unless it runs, and unlocks it unless `--locked` is given.
-pub async fn start(session: &Session, args: StartArgs) -> Done {
+pub async fn start(session: &Session, args: StartArgs) -> CliResult {
     let stop = stop_command(&session.home);
     let listen = args
         .listen
@@ -89,12 +89,12 @@ pub async fn start(session: &Session, args: StartArgs) -> Done {
     session.on_interrupt.take();
     if unlocked.is_err() && started {
         // The reason why it stayed locked matters more than a failure to stop.
-        let _ = session.json(Stop::new()).await;
+        let _ = session.call_raw(Stop::new()).await;
     }
     let StatusJson { listen, vault, .. } = unlocked?;
 
     let is_locked = vault == VaultState::Sealed;
-    let socket = shown(&session.home.join(SOCKET));
+    let socket = display_path(&session.home.join(SOCKET));
     end_if_json(&StartedJson {
         ready: true,
         listen,
@@ -103,29 +103,29 @@ pub async fn start(session: &Session, args: StartArgs) -> Done {
         vault,
     })?;
 
-    say(if started {
+    print_message(if started {
         msg!("start-done", stop)
     } else {
         msg!("start-already", stop)
     })?;
     if is_locked {
-        say("run-locked")?;
+        print_message("run-locked")?;
     }
     Ok(())
 }
 
 /// Returns whether it started the node.
-async fn start_unless_running(session: &Session, options: &[String]) -> Done<bool> {
+async fn start_unless_running(session: &Session, options: &[String]) -> CliResult<bool> {
     match session.client.call(ShowStatus::new().brief(true)).await {
         Ok(_) => return Ok(false),
         Err(ClientError::NotRunning) => {}
-        Err(error) => return Err(session.explain(error)),
+        Err(error) => return Err(session.to_cli_error(error)),
     }
 
     // Without a finished home, the node would wait for a browser to create one.
-    if init::is_half_made(&session.home) {
-        let refusal = NodeRefusal::HomeHalfMade {
-            home: shown(&session.home),
+    if init::is_unfinished(&session.home) {
+        let refusal = NodeRefusal::HomeIncomplete {
+            home: display_path(&session.home),
         };
         return Err(Failure::from(refusal).into());
     }
@@ -134,18 +134,20 @@ async fn start_unless_running(session: &Session, options: &[String]) -> Done<boo
     let log = open_log(&session.home)?;
     match background::start_locked_node(&session.home, options, log).await {
         Ok(_) => Ok(true),
-        Err(error) if is_taken(&error) && answers_soon(session).await => Ok(false),
+        Err(error) if is_already_running(&error) && wait_until_responding(session).await => {
+            Ok(false)
+        }
         Err(error) => Err(error),
     }
 }
 
 /// Whether a start failed because another one was quicker.
-fn is_taken(error: &CliError) -> bool {
+fn is_already_running(error: &CliError) -> bool {
     matches!(error, CliError::Failed(failure) if failure.id == "node-already-running")
 }
 
 /// Waits until the node answers. Returns whether it did in time.
-async fn answers_soon(session: &Session) -> bool {
+async fn wait_until_responding(session: &Session) -> bool {
     let poll = async {
         while session
             .client
@@ -156,11 +158,11 @@ async fn answers_soon(session: &Session) -> bool {
             sleep(POLL_EVERY).await;
         }
     };
-    timeout(OTHER_START_WITHIN, poll).await.is_ok()
+    timeout(CONCURRENT_START_TIMEOUT, poll).await.is_ok()
 }
 
 /// Unlocks the node unless it is to stay locked, and returns its status.
-async fn unlock_unless_declined(session: &Session, args: &StartArgs) -> Done<StatusJson> {
+async fn unlock_unless_declined(session: &Session, args: &StartArgs) -> CliResult<StatusJson> {
     let status = session.call(ShowStatus::new().brief(true)).await?;
     if args.locked || status.vault != VaultState::Sealed {
         return Ok(status);
@@ -172,7 +174,7 @@ async fn unlock_unless_declined(session: &Session, args: &StartArgs) -> Done<Sta
 
 /// Opens the home's log for appending. A full disk must not keep the node from starting, so the log
 /// may go elsewhere.
-fn open_log(home: &Path) -> Done<File> {
+fn open_log(home: &Path) -> CliResult<File> {
     let path = home.join(LOG_FILE);
     if fs::metadata(&path).is_ok_and(|log| log.len() > LOG_KEPT_MAX_BYTES) {
         // A log that can't be removed only grows.
@@ -191,7 +193,7 @@ fn open_log(home: &Path) -> Done<File> {
 
 /// The command that stops the node of this home.
 pub(crate) fn stop_command(home: &Path) -> String {
-    if allod_platform::home::usual().is_some_and(|usual| usual == home) {
+    if allod_platform::home::default_path().is_some_and(|usual| usual == home) {
         return "allod stop".to_owned();
     }
     format!(

@@ -3,11 +3,11 @@
 use allod_api::{DoubtJson, MaybeTime, RestoreCheckJson};
 use allod_messages::Message;
 
-use crate::terminal::{error::Done, forms::say_with_try, screen::say};
+use crate::terminal::{error::CliResult, formatting::print_with_hint, screen::print_message};
 
 /// The sentence of a doubt.
 #[must_use]
-pub fn message(peer: &str, doubt: &DoubtJson) -> Message {
+pub fn doubt_message(peer: &str, doubt: &DoubtJson) -> Message {
     match doubt.at.timestamp() {
         Some(at) => msg!(doubt.id, peer, at),
         None => msg!(doubt.id, peer, at = "?"),
@@ -16,7 +16,7 @@ pub fn message(peer: &str, doubt: &DoubtJson) -> Message {
 
 /// Returns the word that replaces a peer's state if a doubt is more important.
 #[must_use]
-pub fn state(doubts: &[DoubtJson]) -> Option<&'static str> {
+pub fn overriding_state(doubts: &[DoubtJson]) -> Option<&'static str> {
     doubts.iter().find_map(|doubt| match doubt.id.as_str() {
         "doubt-contested" | "doubt-we-are-replaced" | "doubt-we-are-contested" => Some("contested"),
         DoubtJson::PAUSED => Some("paused"),
@@ -25,22 +25,22 @@ pub fn state(doubts: &[DoubtJson]) -> Option<&'static str> {
 }
 
 /// Prints each doubt, and what to do about it.
-pub fn show(peer: &str, doubts: &[DoubtJson]) -> Done {
+pub fn print_doubts(peer: &str, doubts: &[DoubtJson]) -> CliResult {
     doubts
         .iter()
-        .try_for_each(|doubt| say_with_try(message(peer, doubt)))
+        .try_for_each(|doubt| print_with_hint(doubt_message(peer, doubt)))
 }
 
 /// Prints that a company's website can end the pause after its restore, or that it has.
-pub fn show_check(peer: &str, check: Option<&RestoreCheckJson>) -> Done {
+pub fn print_restore_check(peer: &str, check: Option<&RestoreCheckJson>) -> CliResult {
     let Some(check) = check else { return Ok(()) };
     match check.confirmed.timestamp() {
-        Some(at) => say(msg!(
+        Some(at) => print_message(msg!(
             "domain-restore-confirmed",
             peer,
             site = check.site(),
             at
         )),
-        None => say(msg!("domain-restore-awaited", site = check.site())),
+        None => print_message(msg!("domain-restore-awaited", site = check.site())),
     }
 }

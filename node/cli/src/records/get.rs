@@ -19,10 +19,10 @@ use clap::Args;
 use itertools::Itertools;
 
 use crate::terminal::{
-    Done, PagingArgs, Row, Session,
-    forms::{about_whom, fit_cell, safe_text},
+    CliResult, PagingArgs, Row, Session,
+    formatting::{describe_subject, fit_cell, safe_text},
     row::print_table,
-    screen::{notice, print, term, translate},
+    screen::{eprint_message, print, translate, translate_term},
 };
 
 /// Fields of a record that a line of `list` names.
@@ -48,7 +48,7 @@ pub struct GetArgs {
 }
 
 /// Prints values of our own, or those that a peer lends to us.
-pub async fn get(session: &Session, args: GetArgs) -> Done {
+pub async fn get(session: &Session, args: GetArgs) -> CliResult {
     if let Some(lender) = &args.from
         && let Some(recipient) = args.recipient
     {
@@ -62,9 +62,9 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
         .from(args.from)
         .purpose(args.purpose)
         .reason(args.reason);
-    let items = session.answer(request).await?.items;
+    let items = session.call_or_print_json(request).await?.items;
     if items.iter().any(is_age_claimed_by_peer) {
-        notice("checked-their-word");
+        eprint_message("checked-their-word");
     }
 
     match (&args.paths[..], &items[..]) {
@@ -79,9 +79,9 @@ fn is_age_claimed_by_peer(item: &FieldJson) -> bool {
 }
 
 /// Prints only the value. A pipe gets it unchanged, and a terminal without control characters.
-fn print_bare_value(item: &FieldJson) -> Done {
+fn print_bare_value(item: &FieldJson) -> CliResult {
     if item.source == SOURCE_COMPUTED {
-        notice(if item.peer.is_some() {
+        eprint_message(if item.peer.is_some() {
             "answers-held"
         } else {
             "answers-leaving"
@@ -97,15 +97,15 @@ fn print_bare_value(item: &FieldJson) -> Done {
 }
 
 /// Prints fields as a table. Technical ones are only counted, unless `requested` names them.
-fn print_fields(items: &[FieldJson], requested: &[String]) -> Done {
+fn print_fields(items: &[FieldJson], requested: &[String]) -> CliResult {
     let (shown, hidden): (Vec<_>, Vec<_>) = items.iter().partition(|item| {
         let name = item.path.rsplit('/').next().unwrap_or_default();
         requested.contains(&item.path) || !is_technical(name)
     });
 
-    print_table(shown, field)?;
+    print_table(shown, field_row)?;
     if !hidden.is_empty() {
-        notice(msg!("get-technical", count = hidden.len()));
+        eprint_message(msg!("get-technical", count = hidden.len()));
     }
     Ok(())
 }
@@ -120,24 +120,24 @@ fn is_technical(field: &str) -> bool {
             .any(|prefix| field.starts_with(prefix))
 }
 
-fn field(item: &FieldJson) -> Row {
+fn field_row(item: &FieldJson) -> Row {
     let source = match &item.peer {
         Some(peer) if item.source != SOURCE_COMPUTED => peer.clone(),
-        _ => source(&item.source),
+        _ => describe_source(&item.source),
     };
     row! {
         "column-path" => item.path,
-        "column-value" => in_table(item),
-        "column-type" => term("type", &item.r#type),
+        "column-value" => value_cell(item),
+        "column-type" => translate_term("type", &item.r#type),
         "column-at" => item.at,
         "column-source" => source,
-        "column-about" => about_whom(&item.about),
+        "column-about" => describe_subject(&item.about),
     }
 }
 
 /// Formats a value as a table cell. Bytes show their size, and long text is cut. `get PATH` prints
 /// the whole value.
-fn in_table(item: &FieldJson) -> String {
+fn value_cell(item: &FieldJson) -> String {
     let value = value_text(&item.value);
     if item.r#type == Type::Bytes {
         let bytes = value.trim_end_matches('=').len() * 3 / 4;
@@ -147,12 +147,12 @@ fn in_table(item: &FieldJson) -> String {
 }
 
 /// Where a value came from: typed here, a file, a peer.
-fn source(source: &str) -> String {
+fn describe_source(source: &str) -> String {
     match source.split_once(':') {
         Some(("peer", name)) => name.to_owned(),
         Some(("given", name)) => translate(msg!("source-given-by", name)),
         Some(("import", name)) => translate(msg!("source-import-of", name)),
-        _ => term("source", source),
+        _ => translate_term("source", source),
     }
 }
 
@@ -166,7 +166,7 @@ pub struct ListArgs {
 }
 
 /// Lists records with the names of their fields.
-pub async fn list(session: &Session, args: ListArgs) -> Done {
+pub async fn list(session: &Session, args: ListArgs) -> CliResult {
     // A prefix with a slash names one record, whose fields are all shown.
     let is_one_record = args
         .prefix
@@ -186,13 +186,13 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
 
     let request = ListRecords::new().prefix(args.prefix).from(args.from);
     session
-        .pages(request, &args.page)
-        .show(empty_id, |item| {
+        .paged_listing(request, &args.page)
+        .print(empty_id, |item| {
             row! {
                 "column-record" => item.id,
-                "column-fields" => field_names(item, max_fields),
+                "column-fields" => summarize_field_names(item, max_fields),
                 "column-at" => item.at,
-                "column-about" => about_whom(&item.about),
+                "column-about" => describe_subject(&item.about),
             }
         })
         .await
@@ -200,7 +200,7 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
 
 /// Lists a record's field names. If there are more than `max_fields`, lists those of its schema in
 /// schema order, and counts the rest.
-fn field_names(record: &RecordJson, max_fields: usize) -> String {
+fn summarize_field_names(record: &RecordJson, max_fields: usize) -> String {
     let mut names = record.fields.iter().map(safe_text).collect_vec();
     if names.len() <= max_fields {
         return names.join(", ");
@@ -208,7 +208,7 @@ fn field_names(record: &RecordJson, max_fields: usize) -> String {
 
     let schema = Kind::parse(&safe_text(&record.kind))
         .ok()
-        .and_then(|kind| Schema::of(&kind));
+        .and_then(|kind| Schema::for_kind(&kind));
     let schema_position = |name: &String| {
         schema?
             .fields
@@ -238,15 +238,15 @@ pub struct HistoryArgs {
 }
 
 /// Lists the versions of a field.
-pub async fn history(session: &Session, args: HistoryArgs) -> Done {
+pub async fn history(session: &Session, args: HistoryArgs) -> CliResult {
     session
-        .pages(ReadHistory::new(args.path), &args.page)
-        .show("no-versions", |item| {
+        .paged_listing(ReadHistory::new(args.path), &args.page)
+        .print("no-versions", |item| {
             row! {
                 "column-version" => item.version,
-                "column-value" => in_table(item),
+                "column-value" => value_cell(item),
                 "column-at" => item.at,
-                "column-source" => source(&item.source),
+                "column-source" => describe_source(&item.source),
             }
         })
         .await

@@ -10,11 +10,12 @@ use itertools::Itertools;
 use serde_json::Value;
 
 use crate::terminal::{
-    Consent, Explained, Session, answers, asking,
-    error::Done,
-    forms::say_told,
+    Consent, ExplainError, Session,
+    error::CliResult,
+    formatting::print_delivery_statuses,
+    prompt, response,
     row::print_table,
-    screen::{end_if_json, lang, note, notice, print, say, translate},
+    screen::{end_if_json, eprint_line, eprint_message, lang, print, print_message, translate},
 };
 
 /// The person's own card.
@@ -32,33 +33,35 @@ pub struct MeArgs {
 
 /// Shows the person's details. At a terminal it first asks for them, if some are missing or
 /// `--change` is given.
-pub async fn me(session: &Session, args: MeArgs) -> Done {
-    let card = card(session).await?;
+pub async fn me(session: &Session, args: MeArgs) -> CliResult {
+    let card = fetch_card(session).await?;
     end_if_json(&card)?;
-    let mut card = answers::items(&card)?;
+    let mut card = response::parse_items(&card)?;
 
-    let is_incomplete = DETAILS.iter().any(|field| value(&card, field).is_none());
-    if asking::has_terminal() && (args.change || is_incomplete) {
-        if ask(session, &card).await? {
-            card = answers::items(&self::card(session).await?)?;
+    let is_incomplete = DETAILS
+        .iter()
+        .any(|field| find_value(&card, field).is_none());
+    if prompt::has_terminal() && (args.change || is_incomplete) {
+        if ask_for_details(session, &card).await? {
+            card = response::parse_items(&self::fetch_card(session).await?)?;
         }
     } else if args.change {
-        Consent::default().required()?;
+        Consent::default().require_obtainable()?;
     }
-    show(&card)
+    print_details(&card)
 }
 
 /// The fields of the person's own card; none if it does not exist yet.
-async fn card(session: &Session) -> Done<Value> {
-    match session.try_json(ReadFields::new([CARD])).await {
-        Err(ClientError::Answered(error)) if error.code == Code::NotFound => {
-            answers::to_json(&Items::<Value>::from_iter([]))
+async fn fetch_card(session: &Session) -> CliResult<Value> {
+    match session.try_call_raw(ReadFields::new([CARD])).await {
+        Err(ClientError::Rejected(error)) if error.code == Code::NotFound => {
+            response::to_json(&Items::<Value>::from_iter([]))
         }
-        answer => answer.explained(session),
+        answer => answer.explain_error(session),
     }
 }
 
-fn value(card: &[FieldJson], field: &str) -> Option<String> {
+fn find_value(card: &[FieldJson], field: &str) -> Option<String> {
     let path = format!("{CARD}/{field}");
     let item = card.iter().find(|item| item.path == path);
     item.map(|item| value_text(&item.value))
@@ -66,8 +69,9 @@ fn value(card: &[FieldJson], field: &str) -> Option<String> {
 }
 
 /// What a detail is called in the reader's language.
-fn label(name: &str) -> String {
-    let schema = Schema::of(&Kind::parse("contact").expect("a name")).expect("it is built in");
+fn field_label(name: &str) -> String {
+    let schema =
+        Schema::for_kind(&Kind::parse("contact").expect("a name")).expect("it is built in");
     let field = schema
         .fields
         .iter()
@@ -80,17 +84,17 @@ fn label(name: &str) -> String {
 }
 
 /// Asks for each detail and writes the new ones. Returns whether any was written.
-async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
-    notice("me-begins");
+async fn ask_for_details(session: &Session, card: &[FieldJson]) -> CliResult<bool> {
+    eprint_message("me-begins");
     let mut changes = Vec::new();
     for field in DETAILS {
-        let current = value(card, field);
-        let label = label(field);
+        let current = find_value(card, field);
+        let label = field_label(field);
         let question = match &current {
             Some(current) => translate(msg!("me-ask-again", value = current, label)),
             None => translate(msg!("me-ask", label)),
         };
-        let answer = asking::line(question).await?;
+        let answer = prompt::ask_line(question).await?;
         let answer = answer.trim();
         if !answer.is_empty() && current.as_deref() != Some(answer) {
             changes.push(SetItemJson::new(format!("{CARD}/{field}"), answer));
@@ -103,32 +107,32 @@ async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
 
     let answer = session.call(SetFields::new(changes)).await?;
     print("")?;
-    say_told(&answer.told)?;
+    print_delivery_statuses(&answer.told)?;
     Ok(true)
 }
 
-fn show(card: &[FieldJson]) -> Done {
+fn print_details(card: &[FieldJson]) -> CliResult {
     let (present, missing): (Vec<_>, Vec<_>) = DETAILS
         .into_iter()
-        .partition(|field| value(card, field).is_some());
+        .partition(|field| find_value(card, field).is_some());
     if present.is_empty() {
-        return say("me-nothing");
+        return print_message("me-nothing");
     }
     print_table(present, |field| {
         row! {
-            "column-detail" => label(field),
-            "column-value" => value(card, field),
+            "column-detail" => field_label(field),
+            "column-value" => find_value(card, field),
             "column-path" => format!("{CARD}/{field}"),
         }
     })?;
 
-    note("");
+    eprint_line("");
     if !missing.is_empty() {
-        notice(msg!(
+        eprint_message(msg!(
             "me-lacking",
-            details = missing.into_iter().map(label).join(", ")
+            details = missing.into_iter().map(field_label).join(", ")
         ));
     }
-    notice("me-next");
+    eprint_message("me-next");
     Ok(())
 }

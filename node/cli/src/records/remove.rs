@@ -6,9 +6,9 @@ use allod_protocol::model::path::Path;
 use clap::Args;
 
 use crate::terminal::{
-    Consent, Done, Session,
-    forms::{safe_list, say_told},
-    screen::{notice, say},
+    CliResult, Consent, Session,
+    formatting::{print_delivery_statuses, safe_list},
+    screen::{eprint_message, print_message},
 };
 
 #[derive(Args)]
@@ -19,32 +19,34 @@ pub struct RemoveArgs {
 }
 
 /// Removes a field or a record, and prints which holders were notified.
-pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
+pub async fn remove(session: &Session, args: RemoveArgs) -> CliResult {
     if let Ok(Path::Record(record)) = args.path.parse() {
         confirm_removing_record(session, &record.to_string(), args.consent).await?;
     }
 
-    let answer = session.answer(RemovePath::new(args.path)).await?;
-    say(msg!("remove-done", count = answer.removed))?;
+    let answer = session
+        .call_or_print_json(RemovePath::new(args.path))
+        .await?;
+    print_message(msg!("remove-done", count = answer.removed))?;
     if let Some(day) = answer.backup_until {
-        say(msg!("backups-hold", day))?;
+        print_message(msg!("backups-hold", day))?;
     }
-    say_told(&answer.told)
+    print_delivery_statuses(&answer.told)
 }
 
 /// Names the record's fields, and asks whether to remove it.
-async fn confirm_removing_record(session: &Session, record: &str, consent: Consent) -> Done {
+async fn confirm_removing_record(session: &Session, record: &str, consent: Consent) -> CliResult {
     if !consent.yes {
         let listed = session
             .call(ListRecords::new().prefix(record).limit(1))
             .await?;
-        if consent.is_asked() {
+        if consent.will_prompt() {
             let fields = listed
                 .items
                 .first()
                 .map(|item| safe_list(&item.fields))
                 .unwrap_or_default();
-            notice(msg!("remove-preview", record, fields));
+            eprint_message(msg!("remove-preview", record, fields));
         }
     }
     consent.confirm(msg!("remove-ask", record)).await

@@ -12,7 +12,7 @@ use std::{
 };
 
 use allod_api::{ADDRESS_PATH, CompanyJson, ListCompanies, SetFields, SetItemJson};
-use allod_messages::things::ALSO_ME;
+use allod_messages::fields::ALSO_ME;
 use allod_protocol::model::{
     limits::VALUE_MAX_BYTES,
     path::{FieldPath, Kind, PathError, RecordPath},
@@ -25,10 +25,11 @@ use data_encoding::BASE64;
 use itertools::Itertools;
 
 use crate::terminal::{
-    CliError, Done, Session, answers, asking,
+    CliError, CliResult, Session,
     error::AtPath,
-    forms::say_told,
-    screen::{notice, say, translate},
+    formatting::print_delivery_statuses,
+    prompt, response,
+    screen::{eprint_message, print_message, translate},
 };
 
 /// The largest request body.
@@ -36,24 +37,24 @@ const REQUEST_MAX_BYTES: usize = 1024 * 1024;
 
 /// Where a value comes from.
 #[derive(Debug, PartialEq, Eq)]
-enum Origin {
-    Typed(String),
+enum ValueSource {
+    Inline(String),
     File(String),
-    Asked,
+    PromptOrStdin,
     /// A record of which no value is written.
     None,
 }
 
 /// One argument.
 #[derive(Debug, PartialEq, Eq)]
-struct Item {
+struct Assignment {
     path: String,
-    explicit: Option<Type>,
-    origin: Origin,
+    explicit_type: Option<Type>,
+    source: ValueSource,
 }
 
 /// A value as it goes into the request.
-enum Content {
+enum FieldValue {
     Text(String),
     Bytes(Vec<u8>),
 }
@@ -69,64 +70,64 @@ pub struct SetArgs {
 }
 
 /// Writes the fields in one request, and prints which holders get the change.
-pub async fn set(session: &Session, args: SetArgs) -> Done {
+pub async fn set(session: &Session, args: SetArgs) -> CliResult {
     let about = args.about.as_deref();
     let allows_record_path = about.is_some() && args.concluded.is_none();
     let items: Vec<_> = args
         .fields
         .iter()
-        .map(|typed| parse(typed, allows_record_path))
+        .map(|typed| parse_assignment(typed, allows_record_path))
         .try_collect()?;
 
     let request = SetFields::new(build_request_items(&items, &args).await?);
-    if answers::to_json(&request)?.to_string().len() > REQUEST_MAX_BYTES {
+    if response::to_json(&request)?.to_string().len() > REQUEST_MAX_BYTES {
         return Err(CliError::failed(
             Code::TooLarge,
             msg!("cli-too-much-at-once", most = REQUEST_MAX_BYTES),
         ));
     }
 
-    let answer = session.answer(request).await?;
+    let answer = session.call_or_print_json(request).await?;
     let written = answer.written.len();
     if written > 0 {
-        say(msg!("set-done", count = written))?;
+        print_message(msg!("set-done", count = written))?;
     }
     if let Some(about) = about {
-        say(msg!("set-about", about))?;
+        print_message(msg!("set-about", about))?;
     }
     if args.concluded.is_some() {
-        say("set-concluded")?;
+        print_message("set-concluded")?;
     }
 
-    say_told(&answer.told)?;
+    print_delivery_statuses(&answer.told)?;
     let has_moved = answer
         .written
         .iter()
         .any(|field| field.path == "contact/me/street" && field.version > 1);
     if has_moved {
-        after_move(session).await?;
+        list_companies_with_old_address(session).await?;
     }
 
     for item in &items {
-        if let Some(usual) = usual_path(&item.path) {
-            notice(msg!("set-usual-path", typed = &item.path, path = usual));
+        if let Some(usual) = suggest_standard_path(&item.path) {
+            eprint_message(msg!("set-usual-path", typed = &item.path, path = usual));
         }
     }
     Ok(())
 }
 
 /// Reads each value from its source.
-async fn build_request_items(items: &[Item], args: &SetArgs) -> Done<Vec<SetItemJson>> {
-    let mut entered = read_asked(items).await?.into_iter();
+async fn build_request_items(items: &[Assignment], args: &SetArgs) -> CliResult<Vec<SetItemJson>> {
+    let mut entered = read_entered_values(items).await?.into_iter();
     let mut request_items = Vec::new();
     for item in items {
-        let content = match &item.origin {
-            Origin::Typed(text) => Content::Text(text.clone()),
-            Origin::File(file) => read_file(item, Path::new(file))?,
-            Origin::Asked => entered
+        let content = match &item.source {
+            ValueSource::Inline(text) => FieldValue::Text(text.clone()),
+            ValueSource::File(file) => read_file(item, Path::new(file))?,
+            ValueSource::PromptOrStdin => entered
                 .next()
                 .expect("one content was read for each item without a value"),
-            Origin::None => {
+            ValueSource::None => {
                 request_items.push(SetItemJson {
                     path: item.path.clone(),
                     about: args.about.clone(),
@@ -135,17 +136,17 @@ async fn build_request_items(items: &[Item], args: &SetArgs) -> Done<Vec<SetItem
                 continue;
             }
         };
-        request_items.push(body(item, content, args)?);
+        request_items.push(to_request_item(item, content, args)?);
     }
     Ok(request_items)
 }
 
 /// Returns the standard path for a nonstandard one, such as `contact/me/phone` for
 /// `contact/moi/telephone`.
-fn usual_path(typed: &str) -> Option<String> {
+fn suggest_standard_path(typed: &str) -> Option<String> {
     let FieldPath { record, field } = typed.parse().ok()?;
-    let standard_field = Schema::of(&record.kind)?
-        .meant_by(&field)
+    let standard_field = Schema::for_kind(&record.kind)?
+        .field_by_alias(&field)
         .map_or(&field, |standard_field| &standard_field.name);
     let is_me = record.kind.as_str() == "contact" && ALSO_ME.contains(&record.id.as_str());
     let id = if is_me { "me" } else { record.id.as_str() };
@@ -154,13 +155,13 @@ fn usual_path(typed: &str) -> Option<String> {
 }
 
 /// Parses one argument. With `allows_record_path`, it may also be a record's path without a value.
-fn parse(typed: &str, allows_record_path: bool) -> Done<Item> {
+fn parse_assignment(typed: &str, allows_record_path: bool) -> CliResult<Assignment> {
     let (target, origin) = match typed.split_once('=') {
-        None => (typed, Origin::Asked),
+        None => (typed, ValueSource::PromptOrStdin),
         Some((target, value)) => match value.strip_prefix('@') {
-            Some(rest) if rest.starts_with('@') => (target, Origin::Typed(rest.to_owned())),
-            Some(file) => (target, Origin::File(file.to_owned())),
-            None => (target, Origin::Typed(value.to_owned())),
+            Some(rest) if rest.starts_with('@') => (target, ValueSource::Inline(rest.to_owned())),
+            Some(file) => (target, ValueSource::File(file.to_owned())),
+            None => (target, ValueSource::Inline(value.to_owned())),
         },
     };
 
@@ -177,20 +178,20 @@ fn parse(typed: &str, allows_record_path: bool) -> Done<Item> {
     };
 
     match path.parse::<FieldPath>() {
-        Ok(_) => Ok(Item {
+        Ok(_) => Ok(Assignment {
             path: path.to_owned(),
-            explicit,
-            origin,
+            explicit_type: explicit,
+            source: origin,
         }),
         Err(_)
             if allows_record_path
-                && origin == Origin::Asked
+                && origin == ValueSource::PromptOrStdin
                 && path.parse::<RecordPath>().is_ok() =>
         {
-            Ok(Item {
+            Ok(Assignment {
                 path: path.to_owned(),
-                explicit,
-                origin: Origin::None,
+                explicit_type: explicit,
+                source: ValueSource::None,
             })
         }
         Err(PathError::Shape) if path.matches('/').count() == 1 => Err(Refusal::NeedsField {
@@ -200,17 +201,17 @@ fn parse(typed: &str, allows_record_path: bool) -> Done<Item> {
         Err(_) => Err(CliError::usage(msg!(
             "cli-set-path",
             typed = path,
-            path = format!("contact/me/{}", meant(path))
+            path = format!("contact/me/{}", guess_contact_field(path))
         ))),
     }
 }
 
 /// Guesses which field of `contact/me` a typed word means. The fallback is `street`, as an example.
-fn meant(typed: &str) -> &'static str {
+fn guess_contact_field(typed: &str) -> &'static str {
     let word = typed.rsplit('/').next().unwrap_or_default().to_lowercase();
     let contact = Kind::parse("contact")
         .ok()
-        .and_then(|kind| Schema::of(&kind));
+        .and_then(|kind| Schema::for_kind(&kind));
     let matches_word = |field: &&Field| {
         let words = [field.name.as_str(), &field.en, &field.fr].map(str::to_lowercase);
         words.contains(&word) || field.also.contains(&word)
@@ -220,17 +221,23 @@ fn meant(typed: &str) -> &'static str {
         .map_or("street", |field| field.name.as_str())
 }
 
-fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
+fn to_request_item(
+    item: &Assignment,
+    content: FieldValue,
+    args: &SetArgs,
+) -> CliResult<SetItemJson> {
     let (size_bytes, value, bytes) = match content {
-        Content::Text(text) => (text.len(), Some(text.into()), None),
-        Content::Bytes(bytes) => (bytes.len(), None, Some(BASE64.encode(&bytes))),
+        FieldValue::Text(text) => (text.len(), Some(text.into()), None),
+        FieldValue::Bytes(bytes) => (bytes.len(), None, Some(BASE64.encode(&bytes))),
     };
     if size_bytes > VALUE_MAX_BYTES {
-        return Err(too_large(item, size_bytes));
+        return Err(too_large_error(item, size_bytes));
     }
 
     let path = item.path.clone();
-    let r#type = item.explicit.map(|explicit| explicit.as_str().to_owned());
+    let r#type = item
+        .explicit_type
+        .map(|explicit| explicit.as_str().to_owned());
     Ok(SetItemJson {
         path,
         r#type,
@@ -242,7 +249,7 @@ fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
     })
 }
 
-fn too_large(item: &Item, size_bytes: usize) -> CliError {
+fn too_large_error(item: &Assignment, size_bytes: usize) -> CliError {
     Refusal::ValueTooLarge {
         path: item.path.clone(),
         bytes: size_bytes as u64,
@@ -252,9 +259,9 @@ fn too_large(item: &Item, size_bytes: usize) -> CliError {
 
 /// Returns bytes if they were asked for or are not UTF-8, and otherwise text without its final line
 /// ending.
-fn content(item: &Item, bytes: Vec<u8>) -> Content {
-    if item.explicit == Some(Type::Bytes) {
-        return Content::Bytes(bytes);
+fn decode_value(item: &Assignment, bytes: Vec<u8>) -> FieldValue {
+    if item.explicit_type == Some(Type::Bytes) {
+        return FieldValue::Bytes(bytes);
     }
     match String::from_utf8(bytes) {
         Ok(mut text) => {
@@ -264,19 +271,19 @@ fn content(item: &Item, bytes: Vec<u8>) -> Content {
                     text.pop();
                 }
             }
-            Content::Text(text)
+            FieldValue::Text(text)
         }
-        Err(error) => Content::Bytes(error.into_bytes()),
+        Err(error) => FieldValue::Bytes(error.into_bytes()),
     }
 }
 
-fn read_file(item: &Item, path: &Path) -> Done<Content> {
+fn read_file(item: &Assignment, path: &Path) -> CliResult<FieldValue> {
     let file = File::open(path).at_path(path)?;
-    Ok(content(item, read_value(file, path, item)?))
+    Ok(decode_value(item, read_value(file, path, item)?))
 }
 
 /// Reads a file to its end, unless it is larger than a value may be.
-fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
+fn read_value(source: impl Read, name: &Path, item: &Assignment) -> CliResult<Vec<u8>> {
     // Allow two extra bytes, since a final line ending does not count.
     let max_bytes = VALUE_MAX_BYTES + 2;
     let mut bytes = Vec::new();
@@ -285,17 +292,17 @@ fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
         .read_to_end(&mut bytes)
         .at_path(name)?;
     if size_bytes > max_bytes {
-        Err(too_large(item, size_bytes))
+        Err(too_large_error(item, size_bytes))
     } else {
         Ok(bytes)
     }
 }
 
 /// Reads the values of the bare paths, in their order, from prompts or from stdin.
-async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
+async fn read_entered_values(items: &[Assignment]) -> CliResult<Vec<FieldValue>> {
     let bare_paths = items
         .iter()
-        .filter(|item| item.origin == Origin::Asked)
+        .filter(|item| item.source == ValueSource::PromptOrStdin)
         .collect_vec();
     let Some(first) = bare_paths.first() else {
         return Ok(Vec::new());
@@ -303,13 +310,13 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
 
     let no_value = || CliError::usage(msg!("cli-no-value", path = &first.path));
     if io::stdin().is_terminal() {
-        if !asking::has_terminal() {
+        if !prompt::has_terminal() {
             return Err(no_value());
         }
         let mut contents = Vec::new();
         for item in &bare_paths {
             let question = translate(msg!("ask-value", path = &item.path));
-            contents.push(Content::Text(asking::line(question).await?));
+            contents.push(FieldValue::Text(prompt::ask_line(question).await?));
         }
         return Ok(contents);
     }
@@ -321,7 +328,7 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
         return Err(no_value());
     }
     if let [item] = bare_paths[..] {
-        return Ok(vec![content(item, bytes)]);
+        return Ok(vec![decode_value(item, bytes)]);
     }
 
     let input = bytes.strip_suffix(b"\n").unwrap_or(&bytes);
@@ -337,13 +344,13 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
     Ok(bare_paths
         .iter()
         .zip(lines)
-        .map(|(item, line)| content(item, line.strip_suffix(b"\r").unwrap_or(line).to_vec()))
+        .map(|(item, line)| decode_value(item, line.strip_suffix(b"\r").unwrap_or(line).to_vec()))
         .collect())
 }
 
 /// After a change of address, lists who still has the old one, with the command that writes to
 /// each.
-async fn after_move(session: &Session) -> Done {
+async fn list_companies_with_old_address(session: &Session) -> CliResult {
     // The address is saved by now, so a register that can't be read is no failure.
     let Ok(listed) = session.call(ListCompanies::new().has(ADDRESS_PATH)).await else {
         return Ok(());
@@ -352,7 +359,7 @@ async fn after_move(session: &Session) -> Done {
     for CompanyJson { who, holds, .. } in listed.items {
         if !holds.iter().any(|hold| hold.lent) {
             let is_sure = holds.iter().any(|hold| hold.sure);
-            say(msg!(
+            print_message(msg!(
                 "letter-how-move",
                 peer = who.company,
                 sure = u8::from(is_sure),
@@ -367,17 +374,17 @@ async fn after_move(session: &Session) -> Done {
 mod tests {
     use super::*;
 
-    fn item(path: &str, explicit: Option<Type>, origin: Origin) -> Item {
-        Item {
+    fn item(path: &str, explicit: Option<Type>, origin: ValueSource) -> Assignment {
+        Assignment {
             path: path.to_owned(),
-            explicit,
-            origin,
+            explicit_type: explicit,
+            source: origin,
         }
     }
 
     #[test]
     fn a_type_stands_behind_the_field_and_everything_after_the_first_equals_sign_is_the_value() {
-        let typed = |text: &str| Origin::Typed(text.to_owned());
+        let typed = |text: &str| ValueSource::Inline(text.to_owned());
         for (text, expected) in [
             (
                 "contact/me/city=Paris",
@@ -401,29 +408,36 @@ mod tests {
                 item(
                     "contact/me/photo",
                     Some(Type::Bytes),
-                    Origin::File("p.jpg".into()),
+                    ValueSource::File("p.jpg".into()),
                 ),
             ),
             (
                 "contact/me/city:text",
-                item("contact/me/city", Some(Type::Text), Origin::Asked),
+                item(
+                    "contact/me/city",
+                    Some(Type::Text),
+                    ValueSource::PromptOrStdin,
+                ),
             ),
         ] {
-            assert_eq!(parse(text, false).unwrap(), expected, "{text}");
+            assert_eq!(parse_assignment(text, false).unwrap(), expected, "{text}");
         }
     }
 
     #[test]
     fn a_record_stands_alone_where_it_is_said_whom_it_is_about() {
         assert_eq!(
-            parse("order/7", true).unwrap(),
-            item("order/7", None, Origin::None)
+            parse_assignment("order/7", true).unwrap(),
+            item("order/7", None, ValueSource::None)
         );
         assert_eq!(
-            parse("order/7/amount", true).unwrap(),
-            item("order/7/amount", None, Origin::Asked)
+            parse_assignment("order/7/amount", true).unwrap(),
+            item("order/7/amount", None, ValueSource::PromptOrStdin)
         );
-        assert_eq!(parse("order/7=x", true).unwrap_err().exit(), 2);
+        assert_eq!(
+            parse_assignment("order/7=x", true).unwrap_err().exit_code(),
+            2
+        );
     }
 
     #[test]
@@ -435,7 +449,11 @@ mod tests {
             "Contact/me/city=x",
             "",
         ] {
-            assert_eq!(parse(text, false).unwrap_err().exit(), 2, "{text}");
+            assert_eq!(
+                parse_assignment(text, false).unwrap_err().exit_code(),
+                2,
+                "{text}"
+            );
         }
     }
 
@@ -447,7 +465,7 @@ mod tests {
             ("Contact/me/City", "city"),
             ("x", "street"),
         ] {
-            assert_eq!(meant(typed), field);
+            assert_eq!(guess_contact_field(typed), field);
         }
     }
 
@@ -463,13 +481,13 @@ mod tests {
             ("contact/me/shoe_size", None),
             ("stamp/moi/telephone", None),
         ] {
-            assert_eq!(usual_path(typed).as_deref(), usual, "{typed}");
+            assert_eq!(suggest_standard_path(typed).as_deref(), usual, "{typed}");
         }
     }
 
     #[test]
     fn one_line_end_is_dropped_and_no_more() {
-        let any = item("contact/me/note", None, Origin::Asked);
+        let any = item("contact/me/note", None, ValueSource::PromptOrStdin);
         for (from, to) in [
             ("a\n", "a"),
             ("a\r\n", "a"),
@@ -478,7 +496,7 @@ mod tests {
             ("\n", ""),
         ] {
             assert!(
-                matches!(content(&any, from.into()), Content::Text(text) if text == to),
+                matches!(decode_value(&any, from.into()), FieldValue::Text(text) if text == to),
                 "{from:?}"
             );
         }
@@ -486,13 +504,17 @@ mod tests {
 
     #[test]
     fn what_is_no_text_and_what_is_asked_for_as_bytes_is_carried_as_bytes() {
-        let any = item("contact/me/photo", None, Origin::Asked);
+        let any = item("contact/me/photo", None, ValueSource::PromptOrStdin);
         assert!(
-            matches!(content(&any, vec![0xff, 0x0a]), Content::Bytes(bytes) if bytes == [0xff, 0x0a])
+            matches!(decode_value(&any, vec![0xff, 0x0a]), FieldValue::Bytes(bytes) if bytes == [0xff, 0x0a])
         );
-        let bytes = item("contact/me/photo", Some(Type::Bytes), Origin::Asked);
+        let bytes = item(
+            "contact/me/photo",
+            Some(Type::Bytes),
+            ValueSource::PromptOrStdin,
+        );
         assert!(
-            matches!(content(&bytes, b"a\n".to_vec()), Content::Bytes(bytes) if bytes == b"a\n")
+            matches!(decode_value(&bytes, b"a\n".to_vec()), FieldValue::Bytes(bytes) if bytes == b"a\n")
         );
     }
 }

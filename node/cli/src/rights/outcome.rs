@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 use allod_api::{
     AnswerRight, Items, KindKeptJson, Lend, OutcomeWord, PreviewRight, ReadFields, ReadRightValues,
     RequestJson, RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson,
-    ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, is_annex, lendable, value_text,
+    ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, is_annex, retain_lendable, value_text,
 };
-use allod_messages::{Facts, plain, record_text::name_in, things::parts};
+use allod_messages::{Facts, fields::split_path, plain, record_text::name_in};
 use allod_protocol::{
-    exchanges::rights::{CONCLUDED, names},
+    exchanges::rights::{CONCLUDED, path_covers},
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Code},
     step::command::Mode,
 };
@@ -18,16 +18,17 @@ use clap::Args;
 use itertools::Itertools;
 
 use crate::{
-    grants::{Recipient, say_granted, show_leaving},
-    peers::shown,
+    grants::{PreviewedHolder, preview_grant, print_granted},
+    peers::descriptions,
     terminal::{
-        CliError, Consent, Done, Session, answers,
-        arguments::Until,
-        forms::{safe_text, typed_purpose},
+        CliError, CliResult, Consent, Session,
+        arguments::UntilArg,
+        formatting::{parse_purpose, safe_text},
+        response,
         row::tabulate,
         screen::{
-            draw, end_if_json, is_json, local_time, note, notice, print, print_lines, remark, say,
-            translate,
+            end_if_json, eprint_line, eprint_message, eprint_unless_json, format_local_time,
+            is_json, print, print_lines, print_message, render_table, translate,
         },
     },
 };
@@ -37,7 +38,7 @@ pub struct CompanyOptions {
     #[arg(long, value_name = "PATH")]
     pub keep: Vec<String>,
     #[command(flatten)]
-    pub until: Until,
+    pub until: UntilArg,
     #[arg(long, value_name = "RECORD")]
     pub include: Vec<String>,
     #[arg(long, conflicts_with_all = ["keep", "until", "include"])]
@@ -53,7 +54,7 @@ pub struct LendArgs {
     #[arg(long)]
     purpose: String,
     #[command(flatten)]
-    until: Until,
+    until: UntilArg,
     #[command(flatten)]
     consent: Consent,
 }
@@ -64,7 +65,7 @@ fn heading_line(id: &str) -> String {
 }
 
 /// Renders how many records of each kind there are, below the message `heading`.
-fn list(heading: &str, tallies: &[RightTallyJson]) -> String {
+fn render_tallies(heading: &str, tallies: &[RightTallyJson]) -> String {
     let mut lines = vec![heading_line(heading)];
     if tallies.is_empty() {
         lines.push(translate("rights-list-nothing"));
@@ -93,7 +94,7 @@ fn list(heading: &str, tallies: &[RightTallyJson]) -> String {
 }
 
 /// What each system gave, and which ones have not. `None` if no system has a part.
-fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String> {
+fn render_systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String> {
     let mut lines = vec![heading_line("rights-systems")];
     for part in systems {
         let system = &part.system;
@@ -101,7 +102,7 @@ fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String>
             lines.push(translate(msg!("rights-system-nothing", system)));
         }
 
-        for (id, tally) in part.done() {
+        for (id, tally) in part.given_and_erased() {
             lines.push(translate(msg!(
                 id,
                 system,
@@ -116,9 +117,9 @@ fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String>
                 until,
                 ground,
             } = retained;
-            let until = local_time(until);
+            let until = format_local_time(until);
             lines.push(translate(msg!(
-                retained.message(),
+                retained.message_id(),
                 system,
                 kind,
                 count = *records,
@@ -135,7 +136,7 @@ fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String>
 }
 
 /// Unlinked records with their evidence, and how many more there are. `None` if there are none.
-fn unlinked(heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String> {
+fn render_unlinked(heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String> {
     if records.is_empty() {
         return None;
     }
@@ -147,7 +148,7 @@ fn unlinked(heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String
         for evidence in &record.evidence {
             lines.push(format!(
                 "  {}",
-                evidence.messages().map(translate).join(" ")
+                evidence.message_ids().map(translate).join(" ")
             ));
         }
     }
@@ -167,8 +168,8 @@ fn unlinked(heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String
 }
 
 /// Prints the probable records that an answer left out.
-pub fn say_left_out(sent: &SentRequestJson) -> Done {
-    print_lines(unlinked(
+pub fn print_left_out(sent: &SentRequestJson) -> CliResult {
+    print_lines(render_unlinked(
         "rights-left-out",
         &sent.left_out,
         sent.left_out_more.unwrap_or(0),
@@ -176,48 +177,52 @@ pub fn say_left_out(sent: &SentRequestJson) -> Done {
 }
 
 /// Prints what the answer did.
-pub fn say_effects(request: &RequestJson, facts: &Facts) -> Done {
+pub fn print_effects(request: &RequestJson, facts: &Facts) -> CliResult {
     let outcome = &request.outcome;
     if request.corrects_check() {
-        say("checked-needs-new")?;
+        print_message("checked-needs-new")?;
     }
 
     for (heading, tallies) in outcome.lists() {
-        print(&list(heading, tallies))?;
+        print(&render_tallies(heading, tallies))?;
     }
     if let Some(until) = outcome.kept_until {
-        say(msg!("rights-kept-until", until))?;
+        print_message(msg!("rights-kept-until", until))?;
     } else if outcome.keeps_without_end() {
-        say(msg!("rights-kept-no-end", ..facts))?;
+        print_message(msg!("rights-kept-no-end", ..facts))?;
     }
 
-    print_lines(systems(&outcome.systems, &[]))?;
-    if let Some(id) = request.copies_message() {
-        say(msg!(id, ..facts))?;
+    print_lines(render_systems(&outcome.systems, &[]))?;
+    if let Some(id) = request.copies_message_id() {
+        print_message(msg!(id, ..facts))?;
     }
     Ok(())
 }
 
 /// Prints the last part of `rights show`: what the answer did and brought, or what it would do.
-pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Done {
-    say_effects(request, facts)?;
+pub async fn print_outcome(session: &Session, request: &RequestJson, facts: &Facts) -> CliResult {
+    print_effects(request, facts)?;
     if !request.is_ours() && request.next.is_some() {
-        print_lines(preview(session, request, &[]).await?)?;
+        print_lines(fetch_preview_text(session, request, &[]).await?)?;
     } else if request.is_ours() && request.outcome.given.is_some() {
         print_received_values(session, request, facts).await?;
     }
 
-    if let Some(id) = request.transfer_message() {
-        say(msg!(id, ..facts))?;
+    if let Some(id) = request.transfer_message_id() {
+        print_message(msg!(id, ..facts))?;
     }
     if let Some(until) = request.outcome.proof_until {
-        say(msg!("rights-proof-until", until))?;
+        print_message(msg!("rights-proof-until", until))?;
     }
     Ok(())
 }
 
 /// Prints what the company has concluded about the person, and how to lend the values that it sent.
-async fn print_received_values(session: &Session, request: &RequestJson, facts: &Facts) -> Done {
+async fn print_received_values(
+    session: &Session,
+    request: &RequestJson,
+    facts: &Facts,
+) -> CliResult {
     let values = session
         .call(ReadRightValues::new(&request.request))
         .await?
@@ -232,8 +237,8 @@ async fn print_received_values(session: &Session, request: &RequestJson, facts: 
             continue;
         };
 
-        let (_, _, field) = parts(path);
-        say(msg!(
+        let (_, _, field) = split_path(path);
+        print_message(msg!(
             "rights-concluded",
             thing = field,
             value = value_text(&conclusion.value),
@@ -242,20 +247,20 @@ async fn print_received_values(session: &Session, request: &RequestJson, facts: 
         ))?;
     }
 
-    if let Some(first) = lendable(values).first() {
-        let (kind, _, _) = parts(&first.path);
-        say(msg!("rights-yours", kind))?;
-        say(msg!("rights-yours-lend", ..facts))?;
+    if let Some(first) = retain_lendable(values).first() {
+        let (kind, _, _) = split_path(&first.path);
+        print_message(msg!("rights-yours", kind))?;
+        print_message(msg!("rights-yours-lend", ..facts))?;
     }
     Ok(())
 }
 
 /// Describes the records that the answer `done` would send, erase or correct now.
-async fn preview(
+async fn fetch_preview_text(
     session: &Session,
     request: &RequestJson,
     include: &[String],
-) -> Done<Option<String>> {
+) -> CliResult<Option<String>> {
     let mut preview = session
         .call(PreviewRight::new(&request.request).record(include))
         .await?;
@@ -267,12 +272,12 @@ async fn preview(
         .partition(|record| include.contains(&record.record));
 
     let sections = [
-        touched(request, &preview),
-        crate::recipients::to_tell(&preview.recipients),
-        unlinked("rights-included", &included, 0),
-        unlinked("rights-probable", &others, guesses.more),
+        render_affected_records(request, &preview),
+        crate::recipients::describe_whom_to_notify(&preview.recipients),
+        render_unlinked("rights-included", &included, 0),
+        render_unlinked("rights-probable", &others, guesses.more),
         (!others.is_empty()).then(|| translate("rights-probable-how")),
-        systems(&preview.systems, &preview.waiting_for),
+        render_systems(&preview.systems, &preview.waiting_for),
         preview
             .is_partial()
             .then(|| translate("rights-system-makes-partial")),
@@ -283,9 +288,9 @@ async fn preview(
         .reduce(|text, section| format!("{text}\n{section}")))
 }
 
-fn touched(request: &RequestJson, preview: &RightPreviewJson) -> Option<String> {
+fn render_affected_records(request: &RequestJson, preview: &RightPreviewJson) -> Option<String> {
     if preview.corrections.is_empty() {
-        return Some(list(
+        return Some(render_tallies(
             &request.right.message("rights-would"),
             preview.touches.as_ref()?,
         ));
@@ -302,40 +307,40 @@ fn touched(request: &RequestJson, preview: &RightPreviewJson) -> Option<String> 
             "rights-column-new" => value_text(&correction.new),
         }
     });
-    Some(draw(table))
+    Some(render_table(table))
 }
 
 /// Shows what an answer would do, and asks. Without a terminal it fails.
-pub async fn confirm(session: &Session, answer: &AnswerRight) -> Done {
+pub async fn confirm_answer(session: &Session, answer: &AnswerRight) -> CliResult {
     let request = session.call(ShowRight::new(&answer.id)).await?;
     // The node refuses an answer to these, and says why.
     if request.is_ours() || request.next.is_none() {
         return Ok(());
     }
 
-    let consent = Consent::default().required()?;
+    let consent = Consent::default().require_obtainable()?;
     let facts = facts!(peer = &request.who, paths = answer.keep.join(", "));
     let peer = session.call(ShowPeer::new(&request.who)).await?;
-    note(&shown::about(&peer));
+    eprint_line(&descriptions::introduce(&peer));
 
     if !answer.by_hand
-        && let Some(text) = preview(session, &request, &answer.include).await?
+        && let Some(text) = fetch_preview_text(session, &request, &answer.include).await?
     {
-        note(&text);
+        eprint_line(&text);
         if !answer.keep.is_empty() {
-            notice(msg!("rights-answer-but", ..facts));
+            eprint_message(msg!("rights-answer-but", ..facts));
         } else if answer.outcome == OutcomeWord::Partly && request.right == RightWord::Erase {
-            notice("rights-answer-keeps-own");
+            eprint_message("rights-answer-keeps-own");
         }
     }
     consent.confirm(msg!("rights-answer-ask", ..facts)).await
 }
 
 /// Shows the values that a rectification sends.
-pub async fn note_corrections(session: &Session, request: &RequestRight) -> Done {
+pub async fn eprint_corrections(session: &Session, request: &RequestRight) -> CliResult {
     if request.right == RightWord::Rectify && !request.paths.is_empty() {
         for field in session.call(ReadFields::new(&request.paths)).await?.items {
-            note(&format!(
+            eprint_line(&format!(
                 "  {} = {}",
                 safe_text(&field.path),
                 value_text(&field.value)
@@ -350,10 +355,10 @@ pub async fn note_corrections(session: &Session, request: &RequestRight) -> Done
 fn retain_selected(values: &mut Vec<allod_api::FieldJson>, paths: &[String]) -> BTreeSet<String> {
     let mut left_out = BTreeSet::new();
     values.retain(|value| {
-        let (kind, id, field) = parts(&value.path);
+        let (kind, id, field) = split_path(&value.path);
         let matching = paths
             .iter()
-            .filter(|path| names(path, kind, id, field))
+            .filter(|path| path_covers(path, kind, id, field))
             .collect_vec();
         if !paths.is_empty() && matching.is_empty() {
             return false;
@@ -362,9 +367,9 @@ fn retain_selected(values: &mut Vec<allod_api::FieldJson>, paths: &[String]) -> 
         let is_sensitive = value
             .path
             .parse::<Selector>()
-            .is_ok_and(|selector| selector.is_delicate());
+            .is_ok_and(|selector| selector.is_sensitive());
         let is_named = matching.iter().any(|path| {
-            let (_, _, named_field) = parts(path);
+            let (_, _, named_field) = split_path(path);
             named_field == field
         });
         if is_sensitive && !is_named {
@@ -377,16 +382,16 @@ fn retain_selected(values: &mut Vec<allod_api::FieldJson>, paths: &[String]) -> 
 }
 
 /// Lends the records of an answer as they are now. A sensitive field is lent only if it is named.
-pub async fn lend(session: &Session, args: LendArgs) -> Done {
+pub async fn lend(session: &Session, args: LendArgs) -> CliResult {
     let consent = args.consent;
-    let purpose = typed_purpose(&args.purpose)?;
-    let until = args.until.end()?;
+    let purpose = parse_purpose(&args.purpose)?;
+    let until = args.until.parse_future()?;
 
     let received = session.call(ReadRightValues::new(&args.request)).await?;
-    let mut values = lendable(received.items);
+    let mut values = retain_lendable(received.items);
     let sensitive = retain_selected(&mut values, &args.paths);
     if !sensitive.is_empty() {
-        remark(msg!(
+        eprint_unless_json(msg!(
             "rights-lend-delicate",
             paths = sensitive.iter().join(", ")
         ));
@@ -400,13 +405,13 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
     }
 
     let peer = session.call(ShowPeer::new(&args.peer)).await?;
-    shown::can_be_lent_to(&peer)?;
-    if consent.required()?.has_reader() {
-        let recipient = Recipient {
+    descriptions::require_can_receive_grant(&peer)?;
+    if consent.require_obtainable()?.has_human_reader() {
+        let recipient = PreviewedHolder {
             name: &args.peer,
-            unproven: &shown::unproven(&peer),
+            identity: &descriptions::describe_identity(&peer),
         };
-        show_leaving(
+        preview_grant(
             recipient,
             &values,
             purpose.as_str(),
@@ -426,9 +431,9 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
         let grant = Lend::new(&args.peer, selectors, purpose.clone())
             .until(until)
             .mode(Mode::Once);
-        let granted = session.json(grant).await?;
+        let granted = session.call_raw(grant).await?;
         if !is_json() {
-            say_granted(answers::read(&granted)?)?;
+            print_granted(response::parse(&granted)?)?;
         }
         grants.push(granted);
     }

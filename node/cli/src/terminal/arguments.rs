@@ -5,14 +5,14 @@
 
 use std::path::PathBuf;
 
-use allod_formats::time_text::{self, Meaning, now};
+use allod_formats::time_text::{self, TimeBound, now};
 use allod_messages::{insights::period::Period, typed};
 use allod_protocol::model::{refusal::Refusal, time::Timestamp, value::Type};
 use clap::{Args, Subcommand};
 
 use super::{
-    CliError, Done,
-    asking::Source,
+    CliError, CliResult,
+    prompt::PassphraseSource,
     screen::{lang, zone},
 };
 
@@ -27,36 +27,36 @@ pub struct PagingArgs {
 
 /// The option `--since`.
 #[derive(Args)]
-pub struct Since {
+pub struct SinceArg {
     #[arg(long, value_name = "TIME")]
     pub since: Option<String>,
 }
 
-impl Since {
+impl SinceArg {
     /// Parses the option, if it was given.
-    pub fn read(&self) -> Done<Option<Timestamp>> {
-        typed_time("--since", self.since.as_deref(), Meaning::Since)
+    pub fn parse(&self) -> CliResult<Option<Timestamp>> {
+        parse_time_option("--since", self.since.as_deref(), TimeBound::Since)
     }
 }
 
 /// The option `--until`.
 #[derive(Args)]
-pub struct Until {
+pub struct UntilArg {
     #[arg(long, value_name = "TIME")]
     pub until: Option<String>,
 }
 
-impl Until {
-    fn read(&self) -> Done<Option<Timestamp>> {
-        typed_time("--until", self.until.as_deref(), Meaning::Until)
+impl UntilArg {
+    fn parse(&self) -> CliResult<Option<Timestamp>> {
+        parse_time_option("--until", self.until.as_deref(), TimeBound::Until)
     }
 
     /// The end of something that begins now, such as a grant.
     ///
     /// # Errors
     /// It is not a valid time, or lies in the past.
-    pub fn end(&self) -> Done<Option<Timestamp>> {
-        let end = self.read()?;
+    pub fn parse_future(&self) -> CliResult<Option<Timestamp>> {
+        let end = self.parse()?;
         if end.is_some_and(|end| end <= now()) {
             Err(Refusal::BadEnd {}.into())
         } else {
@@ -66,10 +66,10 @@ impl Until {
 }
 
 /// The days from `--since` to `--until`.
-pub fn period(since: &Since, until: &Until) -> Done<Period> {
+pub fn parse_period(since: &SinceArg, until: &UntilArg) -> CliResult<Period> {
     Ok(Period {
-        since: since.read()?.and_then(local_date),
-        until: until.read()?.and_then(local_date),
+        since: since.parse()?.and_then(local_date),
+        until: until.parse()?.and_then(local_date),
     })
 }
 
@@ -80,10 +80,14 @@ fn local_date(time: Timestamp) -> Option<jiff::civil::Date> {
 }
 
 /// Parses the time that was typed for an option.
-fn typed_time(option: &str, typed: Option<&str>, meaning: Meaning) -> Done<Option<Timestamp>> {
+fn parse_time_option(
+    option: &str,
+    typed: Option<&str>,
+    meaning: TimeBound,
+) -> CliResult<Option<Timestamp>> {
     let Some(text) = typed else { return Ok(None) };
     // A date may be typed in the format of the user's language.
-    let iso_date = typed::written(Type::Date, text, lang());
+    let iso_date = typed::normalise(Type::Date, text, lang());
     let normalized = iso_date.as_deref().unwrap_or(text);
 
     match time_text::parse_time(normalized, meaning, now(), zone()) {
@@ -103,8 +107,8 @@ pub struct NewPassphraseArgs {
 
 impl NewPassphraseArgs {
     /// Finds where the new passphrase comes from. Returns `None` with `--no-passphrase`.
-    pub fn source(&self) -> Done<Option<Source>> {
-        Source::find_new(
+    pub fn source(&self) -> CliResult<Option<PassphraseSource>> {
+        PassphraseSource::find_new(
             self.no_passphrase,
             self.passphrase_file.as_deref(),
             "--passphrase-file",
@@ -133,7 +137,7 @@ pub struct ListingArgs<A: Subcommand> {
 pub struct NoArgs {}
 
 #[derive(Args)]
-pub struct Open {
+pub struct OpenArgs {
     pub link: Option<String>,
     #[arg(long)]
     pub print: bool,

@@ -13,16 +13,16 @@ use allod_protocol::model::refusal::Code;
 use serde_json::Value;
 use tokio::task::spawn_blocking;
 
-use super::{CliError, Done, error::Failure, screen::lang};
+use super::{CliError, CliResult, error::Failure, screen::lang};
 
 /// How much of its log is searched for the reason why a process ended. It has written only a few
 /// lines by then.
 const LOG_READ_MAX_BYTES: u64 = 64 * 1024;
 
 /// A command for this program that answers in JSON, and that the terminal's Ctrl-C does not reach.
-pub fn command() -> Done<Command> {
+pub fn detached_command() -> CliResult<Command> {
     let program = std::env::current_exe().map_err(CliError::internal)?;
-    let mut command = process::detached(program);
+    let mut command = process::detached_command(program);
     command
         .args(["--json", "--lang", lang().as_str()])
         .stdin(Stdio::null());
@@ -34,8 +34,8 @@ pub fn command() -> Done<Command> {
 ///
 /// The user is about to unlock it, so it sends no notification that it is locked. If there is no
 /// home yet, it offers to create one on its page, and the line has the link as `page`.
-pub async fn start_locked_node(home: &Path, options: &[String], log: File) -> Done<Value> {
-    let mut node = command()?;
+pub async fn start_locked_node(home: &Path, options: &[String], log: File) -> CliResult<Value> {
+    let mut node = detached_command()?;
     node.arg("--home")
         .arg(home)
         .args(["run", "--locked", "--first-visit"])
@@ -45,12 +45,12 @@ pub async fn start_locked_node(home: &Path, options: &[String], log: File) -> Do
     Ok(first_line)
 }
 
-/// Runs a [`command`], and returns the process with its first line. Its stderr goes to `log`, which
-/// must be readable.
+/// Runs a [`detached_command`], and returns the process with its first line. Its stderr goes to
+/// `log`, which must be readable.
 ///
 /// # Errors
 /// The error that the process printed, if it ended before that line.
-pub async fn start(mut command: Command, mut log: File) -> Done<(Child, Value)> {
+pub async fn start(mut command: Command, mut log: File) -> CliResult<(Child, Value)> {
     let log_start = log.seek(SeekFrom::End(0)).map_err(CliError::internal)?;
     let stderr = log.try_clone().map_err(CliError::internal)?;
     let mut child = command
@@ -65,13 +65,13 @@ pub async fn start(mut command: Command, mut log: File) -> Done<(Child, Value)> 
 
     match line.and_then(|line| serde_json::from_str(&line).ok()) {
         Some(first_line) => Ok((child, first_line)),
-        None => Err(last_error(log, log_start)
+        None => Err(find_last_error(log, log_start)
             .unwrap_or_else(|| CliError::failed(Code::Failed, "cli-open-failed"))),
     }
 }
 
 /// Finds the last JSON error in the log, from the byte offset `start` on.
-fn last_error(mut log: File, start: u64) -> Option<CliError> {
+fn find_last_error(mut log: File, start: u64) -> Option<CliError> {
     let mut text = String::new();
     log.seek(SeekFrom::Start(start)).ok()?;
     log.take(LOG_READ_MAX_BYTES)

@@ -11,14 +11,14 @@ use allod_api::ErrorBody;
 use allod_core::failure::{Failure as NodeFailure, NodeRefusal};
 use allod_messages::{Facts, Lang, Message, Messages};
 use allod_protocol::model::{
-    id::abridged,
+    id::abbreviate_ids,
     refusal::{Code, Refusal},
 };
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 /// The result of a command.
-pub type Done<T = ()> = Result<T, CliError>;
+pub type CliResult<T = ()> = Result<T, CliError>;
 
 /// Why a command ends early.
 #[derive(Debug)]
@@ -47,14 +47,14 @@ pub struct Failure {
     pub id: String,
     facts: Facts,
     /// The English lines as the node wrote them.
-    sent: Option<(String, String)>,
+    english_from_node: Option<(String, String)>,
     /// How the node interpreted a table that it refused to import without confirmation.
     pub table: Option<Value>,
 }
 
 impl Failure {
     /// Parses an error that is embedded in an answer, such as a pairing's `error`.
-    pub fn from_json(error: &Value) -> Done<Self> {
+    pub fn from_json(error: &Value) -> CliResult<Self> {
         ErrorBody::deserialize(error)
             .map(Self::from)
             .map_err(CliError::internal)
@@ -63,13 +63,13 @@ impl Failure {
     /// Formats what happened and what to try, with ids in their short form. A newer node's message
     /// that the catalogue lacks stays English.
     #[must_use]
-    pub fn two_lines(&self, lang: Lang) -> (String, String) {
-        let (message, hint) = self.with_whole_ids(lang);
-        (abridged(&message), abridged(&hint))
+    pub fn message_and_hint(&self, lang: Lang) -> (String, String) {
+        let (message, hint) = self.message_and_hint_with_full_ids(lang);
+        (abbreviate_ids(&message), abbreviate_ids(&hint))
     }
 
-    fn with_whole_ids(&self, lang: Lang) -> (String, String) {
-        match &self.sent {
+    fn message_and_hint_with_full_ids(&self, lang: Lang) -> (String, String) {
+        match &self.english_from_node {
             Some(english) if lang == Lang::English || !Messages::of(lang).has(&self.id) => {
                 english.clone()
             }
@@ -79,8 +79,8 @@ impl Failure {
 
     /// The JSON object that `--json` prints.
     #[must_use]
-    pub fn json(&self) -> Value {
-        let (message, hint) = self.with_whole_ids(Lang::English);
+    pub fn to_json(&self) -> Value {
+        let (message, hint) = self.message_and_hint_with_full_ids(Lang::English);
         let mut json =
             json!({ "error": { "code": self.code.as_str(), "message": message, "try": hint } });
         if let Some(table) = &self.table {
@@ -99,7 +99,7 @@ impl CliError {
             code,
             id,
             facts,
-            sent: None,
+            english_from_node: None,
             table: None,
         }
         .into()
@@ -139,9 +139,9 @@ impl CliError {
 
     /// The process's exit code.
     #[must_use]
-    pub const fn exit(&self) -> u8 {
+    pub const fn exit_code(&self) -> u8 {
         match self {
-            Self::Failed(failure) => failure.code.exit(),
+            Self::Failed(failure) => failure.code.exit_code(),
             Self::Interrupted => 130,
             Self::Terminated(code) | Self::Reported(code) => *code,
             Self::Finished | Self::PipeClosed => 0,
@@ -154,8 +154,8 @@ impl From<ErrorBody> for Failure {
         Self {
             code: body.code.known().unwrap_or(Code::Failed),
             id: body.id,
-            facts: Facts::of_map(&body.facts),
-            sent: Some((body.message, body.r#try)),
+            facts: Facts::from_map(&body.facts),
+            english_from_node: Some((body.message, body.r#try)),
             table: body.table.map(|table| *table),
         }
     }
@@ -203,11 +203,11 @@ impl From<io::Error> for CliError {
 
 /// Names the file that an operation failed on.
 pub trait AtPath<T> {
-    fn at_path(self, path: &Path) -> Done<T>;
+    fn at_path(self, path: &Path) -> CliResult<T>;
 }
 
 impl<T> AtPath<T> for io::Result<T> {
-    fn at_path(self, path: &Path) -> Done<T> {
+    fn at_path(self, path: &Path) -> CliResult<T> {
         self.map_err(|error| CliError::file(path, &error))
     }
 }
@@ -224,22 +224,27 @@ mod tests {
         });
         let failure = Failure::from_json(&error).unwrap();
         assert_eq!(
-            failure.two_lines(Lang::French).0,
+            failure.message_and_hint(Lang::French).0,
             "Aucune relation ne s’appelle «\u{a0}acme\u{a0}»."
         );
         assert_eq!(
-            failure.json()["error"]["message"],
+            failure.to_json()["error"]["message"],
             "You are not connected with anyone called \"acme\"."
         );
-        assert_eq!(CliError::from(failure).exit(), 4);
+        assert_eq!(CliError::from(failure).exit_code(), 4);
     }
 
     #[test]
     fn a_message_that_this_program_does_not_know_is_printed_as_it_came() {
-        let error = json!({ "code": "later_code", "id": "of-2031", "message": "Something new.", "try": "a newer allod" });
+        let error = json!({
+            "code": "later_code",
+            "id": "of-2031",
+            "message": "Something new.",
+            "try": "a newer allod"
+        });
         let failure = Failure::from_json(&error).unwrap();
         assert_eq!(
-            failure.two_lines(Lang::French),
+            failure.message_and_hint(Lang::French),
             ("Something new.".to_owned(), "a newer allod".to_owned())
         );
         assert_eq!(failure.code, Code::Failed);

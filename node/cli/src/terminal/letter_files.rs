@@ -9,29 +9,29 @@ use allod_api::Letter;
 use allod_messages::letter_format::{self, FORMATS};
 
 use super::{
-    error::{AtPath, Done},
-    new_file::{ExistingFile, NewFile},
-    screen::notice,
+    error::{AtPath, CliResult},
+    new_file::{IfExists, NewFile},
+    screen::eprint_message,
 };
 
 /// The limit of the numbers that set apart letters of the same name and day.
 const NUMBERED_MAX: u32 = 100;
 
-/// Writes the files that [`places`] names and returns their paths. No file is replaced.
+/// Writes the files that [`output_paths`] names and returns their paths. No file is replaced.
 pub fn save(
     letter: &Letter,
     destination: Option<&Path>,
     stem: &str,
     enclosed: &[Letter],
-) -> Done<Vec<String>> {
+) -> CliResult<Vec<String>> {
     let mut written = Vec::new();
-    for (format, path) in places(destination, stem) {
-        let bytes = letter_format::file(letter, format, enclosed);
+    for (format, path) in output_paths(destination, stem) {
+        let bytes = letter_format::render_file(letter, format, enclosed);
         written.push(write_new(&path, &bytes)?);
 
-        let missing_glyphs = letter_format::missing(letter);
+        let missing_glyphs = letter_format::unprintable_characters(letter);
         if format == "pdf" && !missing_glyphs.is_empty() {
-            notice(msg!("letter-font-lacks", letters = missing_glyphs));
+            eprint_message(msg!("letter-font-lacks", letters = missing_glyphs));
         }
     }
     Ok(written)
@@ -40,7 +40,7 @@ pub fn save(
 /// The formats and paths of a letter's files. If `destination` has one of the [`FORMATS`] as its
 /// extension, it is the only file. Otherwise all three are named after `destination`, or after
 /// `stem` if `destination` is a folder or absent.
-pub fn places(destination: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
+pub fn output_paths(destination: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
     let base = match destination {
         Some(folder) if is_folder(folder) => folder.join(stem),
         Some(file) => file.to_owned(),
@@ -65,9 +65,9 @@ pub fn is_folder(path: &Path) -> bool {
 }
 
 /// Returns `stem`, with a number if the folder has a letter of that name already.
-pub fn free_stem(destination: Option<&Path>, stem: &str) -> String {
+pub fn find_unused_stem(destination: Option<&Path>, stem: &str) -> String {
     let is_free = |stem: &String| {
-        places(destination, stem)
+        output_paths(destination, stem)
             .iter()
             .all(|(_, path)| !path.exists())
     };
@@ -79,8 +79,8 @@ pub fn free_stem(destination: Option<&Path>, stem: &str) -> String {
 }
 
 /// Writes a file that only its owner can read, and returns its path.
-pub fn write_new(path: &Path, bytes: &[u8]) -> Done<String> {
-    let mut file = NewFile::begin(path, ExistingFile::Kept)?;
+pub fn write_new(path: &Path, bytes: &[u8]) -> CliResult<String> {
+    let mut file = NewFile::create(path, IfExists::Fail)?;
     file.write_all(bytes).at_path(path)?;
     file.finish()?;
     Ok(path.display().to_string())

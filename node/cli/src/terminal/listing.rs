@@ -13,11 +13,14 @@ use serde_json::Value;
 
 use super::{
     Row, Session,
-    answers::{Answer, read},
     arguments::PagingArgs,
-    error::{CliError, Done},
-    row::table_of,
-    screen::{is_json, note_more, print, print_bytes, say, show_table, still_read},
+    error::{CliError, CliResult},
+    response::{Answer, parse},
+    row::table_from_rows,
+    screen::{
+        is_json, print, print_bytes, print_message, print_next_page_hint, require_stdout_open,
+        show_table,
+    },
 };
 
 /// The items in one request. This keeps requests few, and an answer to a few megabytes with values
@@ -32,7 +35,7 @@ pub struct Pages<'a, T> {
 
 impl Session {
     /// Prepares a listing that the node splits into pages, by `limit` and `after`.
-    pub fn pages<T>(
+    pub fn paged_listing<T>(
         &self,
         request: impl Request<Answer: Listing<Item = T>>,
         page: &PagingArgs,
@@ -54,12 +57,12 @@ impl Session {
 
     /// Prepares a short listing that the node sends whole, and to which this process applies
     /// `limit` and `after`. Its cursor is the number of items to skip.
-    pub fn list<T>(
+    pub fn unpaged_listing<T>(
         &self,
         request: impl Request<Answer: Listing<Item = T>>,
         page: &PagingArgs,
     ) -> Pages<'_, T> {
-        let mut pages = self.pages(request, page);
+        let mut pages = self.paged_listing(request, page);
         pages.raw.comes_whole = true;
         pages
     }
@@ -68,52 +71,52 @@ impl Session {
 impl<T: Answer> Pages<'_, T> {
     /// Prints the listing as JSON or as a table. Instead of an empty table it prints the message
     /// `empty_id`.
-    pub async fn show(self, empty_id: &str, to_row: impl Fn(&T) -> Row) -> Done {
-        let parse_row = |item: &Value| Ok(to_row(&read(item)?));
-        self.raw.show_rows(&parse_row, empty_id).await
+    pub async fn print(self, empty_id: &str, to_row: impl Fn(&T) -> Row) -> CliResult {
+        let parse_row = |item: &Value| Ok(to_row(&parse(item)?));
+        self.raw.print(&parse_row, empty_id).await
     }
 
     /// Returns all items. With `--json` it prints the listing instead, and ends the command.
-    pub async fn answer(&mut self) -> Done<Vec<T>> {
+    pub async fn fetch_or_print_json(&mut self) -> CliResult<Vec<T>> {
         if is_json() {
-            self.raw.json().await?;
+            self.raw.print_as_json().await?;
             return Err(CliError::Finished);
         }
-        self.all().await
+        self.fetch_all().await
     }
 
-    /// Like [`Self::answer`], but without items it prints the message `empty_id` and ends the
-    /// command.
-    pub async fn answer_or(&mut self, empty_id: &str) -> Done<Vec<T>> {
-        let items = self.answer().await?;
+    /// Like [`Self::fetch_or_print_json`], but without items it prints the message `empty_id` and
+    /// ends the command.
+    pub async fn fetch_nonempty_or_end(&mut self, empty_id: &str) -> CliResult<Vec<T>> {
+        let items = self.fetch_or_print_json().await?;
         if items.is_empty() {
-            say(empty_id)?;
+            print_message(empty_id)?;
             return Err(CliError::Finished);
         }
         Ok(items)
     }
 
     /// Fetches the items of all remaining pages.
-    pub async fn all(&mut self) -> Done<Vec<T>> {
+    pub async fn fetch_all(&mut self) -> CliResult<Vec<T>> {
         let mut all = Vec::new();
-        while let Some(items) = self.next().await? {
-            all.extend(items.iter().map(read));
+        while let Some(items) = self.next_page().await? {
+            all.extend(items.iter().map(parse));
         }
         all.into_iter().collect()
     }
 
     /// Fetches the items of the next page as the node wrote them, or returns `None` after the last.
-    pub async fn next(&mut self) -> Done<Option<Vec<Value>>> {
-        self.raw.next().await
+    pub async fn next_page(&mut self) -> CliResult<Option<Vec<Value>>> {
+        self.raw.next_page().await
     }
 
     /// The members of the last page other than its items.
-    pub const fn about(&self) -> &Value {
+    pub const fn metadata(&self) -> &Value {
         &self.raw.metadata
     }
 
     /// The cursor of the remaining items, if there are any.
-    pub fn rest(&self) -> Option<String> {
+    pub fn next_cursor(&self) -> Option<String> {
         self.raw.after.clone()
     }
 }
@@ -134,39 +137,43 @@ struct RawPages<'a> {
 }
 
 impl RawPages<'_> {
-    async fn show_rows(mut self, to_row: &dyn Fn(&Value) -> Done<Row>, empty_id: &str) -> Done {
+    async fn print(
+        mut self,
+        to_row: &dyn Fn(&Value) -> CliResult<Row>,
+        empty_id: &str,
+    ) -> CliResult {
         if is_json() {
-            return self.json().await;
+            return self.print_as_json().await;
         }
 
         let mut has_items = false;
-        while let Some(items) = self.next().await? {
+        while let Some(items) = self.next_page().await? {
             has_items |= !items.is_empty();
             let rows = items.iter().map(to_row).try_collect()?;
-            show_table(table_of(rows))?;
-            still_read()?;
+            show_table(table_from_rows(rows))?;
+            require_stdout_open()?;
         }
 
         // A shard that did not answer may have items.
         if !has_items && self.session.client.missing().all().is_empty() {
-            say(empty_id)?;
+            print_message(empty_id)?;
         }
 
-        note_more(self.after);
+        print_next_page_hint(self.after);
         Ok(())
     }
 
     /// Prints the pages as one JSON document. If the first page is refused, nothing is printed.
-    async fn json(&mut self) -> Done {
+    async fn print_as_json(&mut self) -> CliResult {
         let mut text = String::from("{\"items\":[");
         let mut separator = "";
-        while let Some(page) = self.next().await? {
+        while let Some(page) = self.next_page().await? {
             for item in page {
                 text.extend([separator, &plain_json(&item.to_string())]);
                 separator = ",";
             }
             print_bytes(std::mem::take(&mut text).as_bytes())?;
-            still_read()?;
+            require_stdout_open()?;
         }
 
         text.push(']');
@@ -181,13 +188,13 @@ impl RawPages<'_> {
         print(&(text + "}"))
     }
 
-    async fn next(&mut self) -> Done<Option<Vec<Value>>> {
+    async fn next_page(&mut self) -> CliResult<Option<Vec<Value>>> {
         let is_exhausted = self.has_fetched && self.after.is_none();
         if is_exhausted || self.remaining == Some(0) {
             return Ok(None);
         }
         if self.comes_whole {
-            return self.cut().await.map(Some);
+            return self.fetch_and_slice().await.map(Some);
         }
 
         let limit = self.remaining.unwrap_or(PAGE_ITEMS).min(PAGE_ITEMS);
@@ -210,8 +217,8 @@ impl RawPages<'_> {
     }
 
     /// Returns the items of an answer, and keeps its other members.
-    async fn fetch(&mut self, call: Call<Value>) -> Done<Vec<Value>> {
-        self.metadata = self.session.json(call).await?;
+    async fn fetch(&mut self, call: Call<Value>) -> CliResult<Vec<Value>> {
+        self.metadata = self.session.call_raw(call).await?;
         self.has_fetched = true;
         Ok(self.metadata["items"]
             .as_array_mut()
@@ -220,7 +227,7 @@ impl RawPages<'_> {
     }
 
     /// Fetches the whole listing, and returns the requested part.
-    async fn cut(&mut self) -> Done<Vec<Value>> {
+    async fn fetch_and_slice(&mut self) -> CliResult<Vec<Value>> {
         let items = self.fetch(self.call.to_call()).await?;
         let first = match self.after.take() {
             None => 0,

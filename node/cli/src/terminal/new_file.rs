@@ -13,20 +13,20 @@ use allod_platform::{file, home::persist};
 use allod_protocol::model::refusal::Code;
 use tempfile::NamedTempFile;
 
-use super::error::{AtPath, CliError, Done};
+use super::error::{AtPath, CliError, CliResult};
 
 /// What happens to an existing file of the same name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ExistingFile {
-    Kept,
+pub enum IfExists {
+    Fail,
     /// `--force`.
-    Replaced,
+    Replace,
 }
 
 /// A temporary file in the target's directory. Dropping it unfinished deletes it.
 pub struct NewFile {
-    to: PathBuf,
-    existing: ExistingFile,
+    destination: PathBuf,
+    if_exists: IfExists,
     file: NamedTempFile,
 }
 
@@ -35,11 +35,11 @@ impl NewFile {
     ///
     /// # Errors
     /// The name is taken, or no file can be created in the directory.
-    pub fn begin(destination: &Path, existing: ExistingFile) -> Done<Self> {
+    pub fn create(destination: &Path, existing: IfExists) -> CliResult<Self> {
         let file_error = |error| CliError::file(destination, &error);
-        confirm_not_ours(destination)?;
+        reject_home_file(destination)?;
         // A device or a directory is never replaced.
-        let may_replace = existing == ExistingFile::Replaced && destination.is_file();
+        let may_replace = existing == IfExists::Replace && destination.is_file();
         if destination.symlink_metadata().is_ok() && !may_replace {
             return Err(file_error(io::ErrorKind::AlreadyExists.into()));
         }
@@ -57,16 +57,16 @@ impl NewFile {
         // permissions, such as on a memory stick, may refuse the change.
         let _ = file::make_private(file.as_file(), file.path());
         Ok(Self {
-            to: destination.to_owned(),
-            existing,
+            destination: destination.to_owned(),
+            if_exists: existing,
             file,
         })
     }
 
-    /// Like [`Self::begin`], for content from strangers. The file is marked as downloaded, and
+    /// Like [`Self::create`], for content from strangers. The file is marked as downloaded, and
     /// never replaces another.
-    pub fn begin_foreign(destination: &Path) -> Done<Self> {
-        let new_file = Self::begin(destination, ExistingFile::Kept)?;
+    pub fn create_untrusted(destination: &Path) -> CliResult<Self> {
+        let new_file = Self::create(destination, IfExists::Fail)?;
         let _ = file::mark_as_downloaded(new_file.file.path());
         Ok(new_file)
     }
@@ -75,9 +75,9 @@ impl NewFile {
     ///
     /// # Errors
     /// The disk is full or fails. The temporary file is then deleted.
-    pub fn finish(self) -> Done {
-        let may_replace = self.existing == ExistingFile::Replaced;
-        persist(self.file, &self.to, may_replace).at_path(&self.to)
+    pub fn finish(self) -> CliResult {
+        let may_replace = self.if_exists == IfExists::Replace;
+        persist(self.file, &self.destination, may_replace).at_path(&self.destination)
     }
 }
 
@@ -89,7 +89,7 @@ pub fn directory_of(file: &Path) -> &Path {
 }
 
 /// Refuses the path of a home's keys, settings or store, however it is spelled.
-pub fn confirm_not_ours(path: &Path) -> Done {
+pub fn reject_home_file(path: &Path) -> CliResult {
     let Ok(file) = file::canonical(path) else {
         return Ok(());
     };
@@ -136,8 +136,8 @@ mod tests {
 
     use super::*;
 
-    fn written(to: &Path, existing: ExistingFile) -> Done {
-        let mut file = NewFile::begin(to, existing)?;
+    fn written(to: &Path, existing: IfExists) -> CliResult {
+        let mut file = NewFile::create(to, existing)?;
         file.write_all(b"new").unwrap();
         file.finish()
     }
@@ -146,17 +146,17 @@ mod tests {
     fn it_is_private_and_whole_and_takes_nobodys_place_unasked() {
         let place = tempfile::tempdir().unwrap();
         let to = place.path().join("file");
-        written(&to, ExistingFile::Kept).unwrap();
+        written(&to, IfExists::Fail).unwrap();
         assert_eq!(
             fs::metadata(&to).unwrap().permissions().mode() & 0o777,
             0o600
         );
 
         fs::write(&to, "former").unwrap();
-        assert_eq!(written(&to, ExistingFile::Kept).unwrap_err().exit(), 1);
+        assert_eq!(written(&to, IfExists::Fail).unwrap_err().exit_code(), 1);
         assert_eq!(fs::read(&to).unwrap(), b"former");
 
-        written(&to, ExistingFile::Replaced).unwrap();
+        written(&to, IfExists::Replace).unwrap();
         assert_eq!(fs::read(&to).unwrap(), b"new");
         assert_eq!(fs::read_dir(place.path()).unwrap().count(), 1);
     }
@@ -170,9 +170,9 @@ mod tests {
         let link = place.path().join("link");
         std::os::unix::fs::symlink(place.path().join("nothing"), &link).unwrap();
         for to in [place.path(), &socket, &link] {
-            for existing in [ExistingFile::Kept, ExistingFile::Replaced] {
+            for existing in [IfExists::Fail, IfExists::Replace] {
                 assert_eq!(
-                    written(to, existing).unwrap_err().exit(),
+                    written(to, existing).unwrap_err().exit_code(),
                     1,
                     "{}",
                     to.display()
@@ -180,9 +180,9 @@ mod tests {
             }
         }
         assert_eq!(
-            written(&place.path().join("no/file"), ExistingFile::Kept)
+            written(&place.path().join("no/file"), IfExists::Fail)
                 .unwrap_err()
-                .exit(),
+                .exit_code(),
             4
         );
     }
@@ -190,7 +190,7 @@ mod tests {
     #[test]
     fn one_that_is_not_finished_leaves_nothing() {
         let place = tempfile::tempdir().unwrap();
-        let mut file = NewFile::begin(&place.path().join("file"), ExistingFile::Kept).unwrap();
+        let mut file = NewFile::create(&place.path().join("file"), IfExists::Fail).unwrap();
         file.write_all(b"half").unwrap();
         drop(file);
         assert_eq!(fs::read_dir(place.path()).unwrap().count(), 0);
@@ -205,7 +205,7 @@ mod tests {
         }
 
         let may_replace =
-            |name: &str| NewFile::begin(&home.path().join(name), ExistingFile::Replaced).is_ok();
+            |name: &str| NewFile::create(&home.path().join(name), IfExists::Replace).is_ok();
         let names = [
             "vault",
             "store/../vault",

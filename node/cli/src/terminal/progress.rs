@@ -13,16 +13,16 @@ use serde_json::json;
 use tokio::time::{interval, sleep};
 
 use super::{
-    error::Done,
-    screen::{is_accessible, is_json, note, notice},
+    error::CliResult,
+    screen::{eprint_line, eprint_message, is_accessible, is_json},
 };
 
 /// Waits for `call` and shows meanwhile how much of the file it has read.
 pub async fn with_progress<T>(
-    call: impl Future<Output = Done<T>>,
+    call: impl Future<Output = CliResult<T>>,
     read_bytes: &AtomicU64,
     size_bytes: u64,
-) -> Done<T> {
+) -> CliResult<T> {
     tokio::pin!(call);
     tokio::select! {
         answer = &mut call => return answer,
@@ -59,9 +59,9 @@ pub async fn with_progress<T>(
 fn print_progress_line(done_bytes: u64, size_bytes: u64) {
     if is_json() {
         let progress = json!({ "progress": { "bytes": done_bytes, "of": size_bytes } });
-        note(&progress.to_string());
+        eprint_line(&progress.to_string());
     } else {
         let percent = (done_bytes * 100).checked_div(size_bytes).unwrap_or(100);
-        notice(msg!("import-progress", percent));
+        eprint_message(msg!("import-progress", percent));
     }
 }

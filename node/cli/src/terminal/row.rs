@@ -4,9 +4,9 @@ use allod_api::{Time, Word, Words};
 use allod_messages::{Message, plain};
 
 use super::{
-    error::Done,
-    forms::{safe_list, safe_text},
-    screen::{Table, local_time, show_table, translate},
+    error::CliResult,
+    formatting::{safe_list, safe_text},
+    screen::{Table, format_local_time, show_table, translate},
 };
 
 /// The cells of one row, each with the message id of its column.
@@ -35,7 +35,7 @@ cells! {
     [] |texts: Vec<String>| safe_list(texts);
     [] |number: u64| number.to_string();
     [] |number: usize| number.to_string();
-    [] |time: Time| local_time(time);
+    [] |time: Time| format_local_time(time);
     [] |message: Message| plain(&translate(message.clone()));
     [T: Words] |word: Word<T>| safe_text(word);
     [T: Cell] |value: Option<T>| value.as_ref().map(T::to_cell).unwrap_or_default();
@@ -44,11 +44,11 @@ cells! {
 
 /// Builds a table with one row for each item. An item whose cells are all empty gets no row.
 pub fn tabulate<T>(items: impl IntoIterator<Item = T>, to_row: impl Fn(T) -> Row) -> Table {
-    table_of(items.into_iter().map(to_row).collect())
+    table_from_rows(items.into_iter().map(to_row).collect())
 }
 
 /// Like [`tabulate`], for rows that are made already.
-pub fn table_of(mut rows: Vec<Row>) -> Table {
+pub fn table_from_rows(mut rows: Vec<Row>) -> Table {
     rows.retain(|row| row.iter().any(|(_, cell)| !cell.is_empty()));
 
     let headers = match rows.first() {
@@ -59,10 +59,10 @@ pub fn table_of(mut rows: Vec<Row>) -> Table {
         .into_iter()
         .map(|row| row.into_iter().map(|(_, cell)| cell).collect())
         .collect();
-    Table::of(headers, cells)
+    Table::new(headers, cells)
 }
 
 /// Prints items as a table on stdout, unless there are none.
-pub fn print_table<T>(items: impl IntoIterator<Item = T>, to_row: impl Fn(T) -> Row) -> Done {
+pub fn print_table<T>(items: impl IntoIterator<Item = T>, to_row: impl Fn(T) -> Row) -> CliResult {
     show_table(tabulate(items, to_row))
 }

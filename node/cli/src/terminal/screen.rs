@@ -1,13 +1,14 @@
 //! Prints a command's output, with the answer on stdout and everything else on stderr.
 //!
-//! A process has one stdout and one reader, so it has one `Screen`, which [`set_up`] makes before a
+//! A process has one stdout and one reader, so it has one `Screen`, which [`init`] makes before a
 //! command starts. It knows the form (JSON or text), the language, the terminal's width, and
 //! whether colour is allowed. It also knows whether the user asked for output that a screen reader
 //! can follow (`ALLOD_ACCESSIBLE`, `ACCESSIBLE`, `TERM=dumb`). That has no boxes and no redraws,
 //! and shows tables as `name: value` lines.
 //!
 //! A closed pipe does not end a command by itself, since exit code 0 must mean that the command was
-//! done. A command that only shows something, or whose output must be seen, calls [`still_read`].
+//! done. A command that only shows something, or whose output must be seen, calls
+//! [`require_stdout_open`].
 
 use std::{
     fmt::Display,
@@ -22,7 +23,7 @@ use allod_api::{MaybeTime, Text};
 use allod_formats::{text::plain_json, time_text};
 use allod_messages::{Facts, Lang, Message, Messages, locale::Locale, plain};
 use allod_platform::terminal;
-use allod_protocol::model::{id::abridged, purpose::Purpose};
+use allod_protocol::model::{id::abbreviate_ids, purpose::Purpose};
 use comfy_table::{
     Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets,
 };
@@ -33,18 +34,18 @@ use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 
 use super::{
-    answers::{Answer, read, to_json},
-    error::{CliError, Done},
+    error::{CliError, CliResult},
+    response::{Answer, parse, to_json},
 };
 
 /// Blanks between two columns.
-const GAP: u16 = 2;
+const COLUMN_GAP: u16 = 2;
 /// The widest cell to which a column is padded in a pipe.
-const PADDED_MAX: usize = 80;
+const PADDED_WIDTH_MAX: usize = 80;
 
 /// Whether stdout is for a program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum OutputFormat {
     Json,
     Text,
 }
@@ -53,7 +54,7 @@ static SCREEN: OnceLock<Screen> = OnceLock::new();
 
 /// How the output looks.
 struct Screen {
-    form: Form,
+    format: OutputFormat,
     messages: &'static Messages,
     layout: Layout,
     colour: bool,
@@ -61,7 +62,7 @@ struct Screen {
     columns: Option<u16>,
     zone: TimeZone,
     /// Whether stdout was closed from the start, or its reader has gone.
-    is_unread: AtomicBool,
+    is_stdout_closed: AtomicBool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,7 +82,7 @@ impl Table {
     /// Creates a table. Each row must have a cell for each header. All texts are stripped of
     /// control characters, which could move the cursor.
     #[must_use]
-    pub fn of(headers: Vec<String>, rows: Vec<Vec<String>>) -> Self {
+    pub fn new(headers: Vec<String>, rows: Vec<Vec<String>>) -> Self {
         let sanitize = |cells: Vec<String>| cells.iter().map(|cell| plain(cell)).collect();
         Self {
             headers: sanitize(headers),
@@ -124,9 +125,9 @@ impl Table {
     fn width_min(&self) -> usize {
         self.widest_words()
             .iter()
-            .map(|width| width + usize::from(GAP))
+            .map(|width| width + usize::from(COLUMN_GAP))
             .sum::<usize>()
-            .saturating_sub(GAP.into())
+            .saturating_sub(COLUMN_GAP.into())
     }
 
     fn without_empty_columns(mut self) -> Self {
@@ -143,18 +144,18 @@ impl Table {
 }
 
 /// Chooses the form and the language of all further output. Only the first call counts.
-pub fn set_up(form: Form, lang: Lang) {
-    SCREEN.get_or_init(|| Screen::of_environment(form, lang));
+pub fn init(form: OutputFormat, lang: Lang) {
+    SCREEN.get_or_init(|| Screen::from_environment(form, lang));
 }
 
-/// Without [`set_up`], as in a unit test, the output is English text.
+/// Without [`init`], as in a unit test, the output is English text.
 fn screen() -> &'static Screen {
-    SCREEN.get_or_init(|| Screen::of_environment(Form::Text, Lang::English))
+    SCREEN.get_or_init(|| Screen::from_environment(OutputFormat::Text, Lang::English))
 }
 
 impl Screen {
     /// Configures the output from the environment and the terminal.
-    fn of_environment(form: Form, lang: Lang) -> Self {
+    fn from_environment(form: OutputFormat, lang: Lang) -> Self {
         let is_set = |name: &str| {
             std::env::var_os(name).is_some_and(|value| !value.is_empty() && value != "0")
         };
@@ -163,7 +164,7 @@ impl Screen {
             .map(|(terminal_size::Width(columns), _)| columns.max(20));
 
         Self {
-            form,
+            format: form,
             messages: Messages::of(lang),
             layout: if is_set("ALLOD_ACCESSIBLE") || is_set("ACCESSIBLE") || is_dumb {
                 Layout::Lines
@@ -173,25 +174,25 @@ impl Screen {
             colour: io::stdout().is_terminal() && !is_set("NO_COLOR") && !is_dumb,
             columns,
             zone: TimeZone::system(),
-            is_unread: terminal::began_without_stdout().into(),
+            is_stdout_closed: terminal::began_without_stdout().into(),
         }
     }
 
-    fn draw(&self, table: Table) -> String {
+    fn render_table(&self, table: Table) -> String {
         let table = table.without_empty_columns();
         match (self.layout, self.columns) {
-            (Layout::Lines, _) => self.draw_lines(&table),
+            (Layout::Lines, _) => self.render_as_lines(&table),
             // Where words would be cut in two, lines read better than columns.
             (_, Some(columns)) if table.width_min() > usize::from(columns) => {
-                self.draw_lines(&table)
+                self.render_as_lines(&table)
             }
-            (_, Some(columns)) => self.draw_columns(table, columns),
-            (_, None) => draw_unwrapped(&table),
+            (_, Some(columns)) => self.render_as_columns(table, columns),
+            (_, None) => render_unwrapped(&table),
         }
     }
 
     /// Renders each row as a paragraph of `header: cell` lines.
-    fn draw_lines(&self, table: &Table) -> String {
+    fn render_as_lines(&self, table: &Table) -> String {
         let mut paragraphs = Vec::new();
         for row in &table.rows {
             let filled_cells = table
@@ -209,7 +210,7 @@ impl Screen {
     }
 
     /// Renders a table that is wrapped between words to fit a terminal of this width.
-    fn draw_columns(&self, table: Table, terminal_width: u16) -> String {
+    fn render_as_columns(&self, table: Table, terminal_width: u16) -> String {
         let widest_words = table.widest_words();
         let mut drawn = Drawn::new();
         drawn.load_style(presets::NOTHING);
@@ -232,7 +233,7 @@ impl Screen {
         let count = drawn.column_count();
 
         for (index, column) in drawn.column_iter_mut().enumerate() {
-            let gap = if index + 1 == count { 0 } else { GAP };
+            let gap = if index + 1 == count { 0 } else { COLUMN_GAP };
             column.set_padding((0, gap));
             let width_min = u16::try_from(widest_words[index])
                 .unwrap_or(u16::MAX)
@@ -246,7 +247,7 @@ impl Screen {
 /// Whether stdout is for a program.
 #[must_use]
 pub fn is_json() -> bool {
-    screen().form == Form::Json
+    screen().format == OutputFormat::Json
 }
 
 /// Whether the reader asked for text without boxes and redraws.
@@ -283,12 +284,12 @@ pub fn zone() -> &'static TimeZone {
 /// Formats a message in the reader's language, with ids in their short form.
 #[must_use]
 pub fn translate(message: impl Into<Message>) -> String {
-    abridged(&screen().messages.text(message))
+    abbreviate_ids(&screen().messages.text(message))
 }
 
 /// Formats those of the messages that apply, each with these facts.
 #[must_use]
-pub fn translate_those(messages: &[(&str, bool)], facts: &Facts) -> Vec<String> {
+pub fn translate_applicable(messages: &[(&str, bool)], facts: &Facts) -> Vec<String> {
     messages
         .iter()
         .filter(|(_, applies)| *applies)
@@ -298,14 +299,14 @@ pub fn translate_those(messages: &[(&str, bool)], facts: &Facts) -> Vec<String> 
 
 /// What happened and what to try, in the reader's language.
 #[must_use]
-pub fn two_lines(message: impl Into<Message>) -> (String, String) {
+pub fn translate_with_hint(message: impl Into<Message>) -> (String, String) {
     let (problem, hint) = screen().messages.two_lines(message);
-    (abridged(&problem), abridged(&hint))
+    (abbreviate_ids(&problem), abbreviate_ids(&hint))
 }
 
 /// Puts what to try on a line of its own, below what happened.
 #[must_use]
-pub fn with_try((problem, hint): (String, String)) -> String {
+pub fn join_with_hint((problem, hint): (String, String)) -> String {
     format!("{problem}\n{}{hint}", translate("label-try"))
 }
 
@@ -324,7 +325,7 @@ pub fn has_message(id: &str) -> bool {
 /// Translates a JSON word by the message `FAMILY-WORD`, such as `state-active`. Without one, it
 /// returns the word.
 #[must_use]
-pub fn term(family: &str, word: &(impl Text + ?Sized)) -> String {
+pub fn translate_term(family: &str, word: &(impl Text + ?Sized)) -> String {
     let word = word.as_text();
     let id = format!("{family}-{}", word.replace('_', "-"));
     if word.is_empty() || !has_message(&id) {
@@ -338,29 +339,29 @@ pub fn term(family: &str, word: &(impl Text + ?Sized)) -> String {
 #[must_use]
 pub fn purpose_name(name: &str) -> String {
     match Purpose::parse(name) {
-        Ok(purpose) => term("purpose", purpose.as_str()),
+        Ok(purpose) => translate_term("purpose", purpose.as_str()),
         Err(_) => plain(name),
     }
 }
 
 /// Formats the time of an answer for people. A missing one gives an empty text.
 #[must_use]
-pub fn local_time(value: &impl MaybeTime) -> String {
+pub fn format_local_time(value: &impl MaybeTime) -> String {
     value
         .timestamp()
-        .map(|time| time_text::show(time, lang(), zone()))
+        .map(|time| time_text::format_local(time, lang(), zone()))
         .unwrap_or_default()
 }
 
 /// Prints one JSON document on a line of stdout, and flushes it.
-pub fn print_json(answer: &impl Serialize) -> Done {
+pub fn print_json(answer: &impl Serialize) -> CliResult {
     print(&plain_json(&to_json(answer)?.to_string()))
 }
 
 /// With `--json`, prints the answer and ends the command through [`CliError::Finished`].
 ///
-/// A command that has work left after its output uses [`print_json`] or [`json_or_say`].
-pub fn end_if_json(answer: &impl Serialize) -> Done {
+/// A command that has work left after its output uses [`print_json`] or [`print_json_or_message`].
+pub fn end_if_json(answer: &impl Serialize) -> CliResult {
     if !is_json() {
         return Ok(());
     }
@@ -369,45 +370,48 @@ pub fn end_if_json(answer: &impl Serialize) -> Done {
 }
 
 /// With `--json`, prints the answer and ends the command. Otherwise parses it.
-pub fn json_or<T: Answer>(answer: &Value) -> Done<T> {
+pub fn parse_or_print_json<T: Answer>(answer: &Value) -> CliResult<T> {
     end_if_json(answer)?;
-    read(answer)
+    parse(answer)
 }
 
 /// Prints the answer for a program, or one sentence for a person.
-pub fn json_or_say(answer: &impl Serialize, message: impl Into<Message>) -> Done {
+pub fn print_json_or_message(answer: &impl Serialize, message: impl Into<Message>) -> CliResult {
     if is_json() {
         print_json(answer)
     } else {
-        say(message)
+        print_message(message)
     }
 }
 
 /// Prints the answer for a program, or lets `show` put it into words. Either way, the command goes
 /// on.
-pub fn json_or_show<T: Answer>(answer: &Value, show: impl FnOnce(T) -> Done) -> Done {
+pub fn print_json_or_else<T: Answer>(
+    answer: &Value,
+    show: impl FnOnce(T) -> CliResult,
+) -> CliResult {
     if is_json() {
         print_json(answer)
     } else {
-        show(read(answer)?)
+        show(parse(answer)?)
     }
 }
 
 /// Prints a line on stdout, and flushes it.
-pub fn print(line: &str) -> Done {
+pub fn print(line: &str) -> CliResult {
     print_bytes(format!("{line}\n").as_bytes())
 }
 
-pub fn print_lines(lines: impl IntoIterator<Item: AsRef<str>>) -> Done {
+pub fn print_lines(lines: impl IntoIterator<Item: AsRef<str>>) -> CliResult {
     lines.into_iter().try_for_each(|line| print(line.as_ref()))
 }
 
 /// Writes bytes to stdout, and flushes them.
-pub fn print_bytes(bytes: &[u8]) -> Done {
+pub fn print_bytes(bytes: &[u8]) -> CliResult {
     let mut out = io::stdout().lock();
     match out.write_all(bytes).and_then(|()| out.flush()) {
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {
-            screen().is_unread.store(true, Ordering::Relaxed)
+            screen().is_stdout_closed.store(true, Ordering::Relaxed)
         }
         written => written?,
     }
@@ -415,8 +419,8 @@ pub fn print_bytes(bytes: &[u8]) -> Done {
 }
 
 /// Fails with [`CliError::PipeClosed`] if stdout has been closed.
-pub fn still_read() -> Done {
-    if screen().is_unread.load(Ordering::Relaxed) {
+pub fn require_stdout_open() -> CliResult {
+    if screen().is_stdout_closed.load(Ordering::Relaxed) {
         Err(CliError::PipeClosed)
     } else {
         Ok(())
@@ -424,68 +428,70 @@ pub fn still_read() -> Done {
 }
 
 /// Prints a message on stdout.
-pub fn say(message: impl Into<Message>) -> Done {
+pub fn print_message(message: impl Into<Message>) -> CliResult {
     print(&translate(message))
 }
 
 /// Prints a message on stdout, below an empty line.
-pub fn say_apart(message: impl Into<Message>) -> Done {
+pub fn print_paragraph(message: impl Into<Message>) -> CliResult {
     print(&format!("\n{}", translate(message)))
 }
 
 /// Renders a table as text.
 #[must_use]
-pub fn draw(table: Table) -> String {
-    screen().draw(table)
+pub fn render_table(table: Table) -> String {
+    screen().render_table(table)
 }
 
 /// Prints a table on stdout, unless it is empty.
-pub fn show_table(table: Table) -> Done {
+pub fn show_table(table: Table) -> CliResult {
     if table.is_empty() {
         Ok(())
     } else {
-        print(&draw(table))
+        print(&render_table(table))
     }
 }
 
 /// Prints a line on stderr, and ignores errors.
-pub fn note(line: &str) {
+pub fn eprint_line(line: &str) {
     let _ = writeln!(io::stderr(), "{line}");
 }
 
-pub fn note_lines(lines: impl IntoIterator<Item: AsRef<str>>) {
-    lines.into_iter().for_each(|line| note(line.as_ref()));
+pub fn eprint_lines(lines: impl IntoIterator<Item: AsRef<str>>) {
+    lines
+        .into_iter()
+        .for_each(|line| eprint_line(line.as_ref()));
 }
 
 /// Prints a message on stderr, even with `--json`.
-pub fn notice(message: impl Into<Message>) {
-    note(&translate(message));
+pub fn eprint_message(message: impl Into<Message>) {
+    eprint_line(&translate(message));
 }
 
 /// Prints a message on stderr, except with `--json`.
-pub fn remark(message: impl Into<Message>) {
+pub fn eprint_unless_json(message: impl Into<Message>) {
     if !is_json() {
-        notice(message);
+        eprint_message(message);
     }
 }
 
 /// Prints a line on stderr, except with `--json`.
-pub fn remark_line(line: &str) {
+pub fn eprint_line_unless_json(line: &str) {
     if !is_json() {
-        note(line);
+        eprint_line(line);
     }
 }
 
 /// Prints how to continue a listing, if it has more items.
-pub fn note_more(cursor: Option<String>) {
+pub fn print_next_page_hint(cursor: Option<String>) {
     if let Some(cursor) = cursor {
         // A cursor may be an id, and must not be shortened.
-        remark_line(&screen().messages.text(msg!("more-follow", cursor)));
+        eprint_line_unless_json(&screen().messages.text(msg!("more-follow", cursor)));
     }
 }
 
 /// Prints aligned `name: value` lines, and leaves out empty values.
-pub fn print_properties(properties: &[(&str, String)]) -> Done {
+pub fn print_properties(properties: &[(&str, String)]) -> CliResult {
     let colon = translate("label-colon");
     let lines = properties
         .iter()
@@ -511,9 +517,9 @@ pub fn print_properties(properties: &[(&str, String)]) -> Done {
 
 /// Renders a table for a pipe or a file. Nothing is wrapped, and one long cell does not widen the
 /// other rows.
-fn draw_unwrapped(table: &Table) -> String {
+fn render_unwrapped(table: &Table) -> String {
     let widths = table.measure_columns(|cell| {
-        if cell.width() <= PADDED_MAX {
+        if cell.width() <= PADDED_WIDTH_MAX {
             cell.width()
         } else {
             0
@@ -524,7 +530,7 @@ fn draw_unwrapped(table: &Table) -> String {
     for cells in table.lines() {
         let mut line = String::new();
         for (cell, width) in cells.iter().zip(&widths) {
-            let padding = width.saturating_sub(cell.width()) + usize::from(GAP);
+            let padding = width.saturating_sub(cell.width()) + usize::from(COLUMN_GAP);
             line.push_str(cell);
             line.push_str(&" ".repeat(padding));
         }
@@ -540,13 +546,13 @@ mod tests {
     fn screen(layout: Layout, columns: Option<u16>) -> Screen {
         let messages = Messages::of(Lang::English);
         Screen {
-            form: Form::Text,
+            format: OutputFormat::Text,
             messages,
             layout,
             colour: false,
             columns,
             zone: TimeZone::UTC,
-            is_unread: false.into(),
+            is_stdout_closed: false.into(),
         }
     }
 
@@ -563,7 +569,7 @@ mod tests {
                 "contact/me/email\u{1b}[2J\u{202e}".into(),
             ],
         ];
-        Table::of(
+        Table::new(
             ["column-peer", "column-purge", "column-selectors"]
                 .map(translate)
                 .into(),
@@ -574,7 +580,7 @@ mod tests {
     #[test]
     fn columns_are_padded_by_width_and_empty_ones_left_out() {
         let screen = screen(Layout::Columns, None);
-        let drawn = screen.draw(table());
+        let drawn = screen.render_table(table());
         assert_eq!(
             drawn,
             "Who       Details\nb\u{fc}cherei  contact/me/city, contact/me/street\n\
@@ -594,13 +600,17 @@ mod tests {
             vec!["contact/b".into(), "name".into(), "today".into()],
         ];
 
-        let table = Table::of(
+        let table = Table::new(
             ["column-record", "column-fields", "column-at"]
                 .map(translate)
                 .into(),
             rows,
         );
-        assert!(screen.draw(table).ends_with("\ncontact/b  name     today"));
+        assert!(
+            screen
+                .render_table(table)
+                .ends_with("\ncontact/b  name     today")
+        );
     }
 
     #[test]
@@ -608,14 +618,14 @@ mod tests {
         let hostile = "a\u{1b}[2J\u{202e}b\nc";
         let plain = "a[2Jb c";
         assert_eq!(
-            (term("peer-state", hostile), purpose_name(hostile)),
+            (translate_term("peer-state", hostile), purpose_name(hostile)),
             (plain.into(), plain.into())
         );
 
         let answer = [hostile, hostile].map(str::to_owned);
-        assert_eq!(crate::terminal::forms::safe_text(&answer[0]), plain);
+        assert_eq!(crate::terminal::formatting::safe_text(&answer[0]), plain);
         assert_eq!(
-            crate::terminal::forms::safe_list(&answer),
+            crate::terminal::formatting::safe_list(&answer),
             format!("{plain}, {plain}")
         );
     }
@@ -623,7 +633,7 @@ mod tests {
     #[test]
     fn a_narrow_terminal_wraps_between_words_and_a_narrower_one_gets_lines() {
         let narrow = screen(Layout::Columns, Some(30));
-        let drawn = narrow.draw(table());
+        let drawn = narrow.render_table(table());
         assert!(
             drawn.lines().all(|line| UnicodeWidthStr::width(line) <= 30),
             "{drawn}"
@@ -636,7 +646,7 @@ mod tests {
         let narrower = screen(Layout::Columns, Some(20));
         assert!(
             narrower
-                .draw(table())
+                .render_table(table())
                 .starts_with("Who: b\u{fc}cherei\nDetails: contact/me/city")
         );
     }
@@ -644,7 +654,7 @@ mod tests {
     #[test]
     fn a_reader_who_asked_for_it_gets_lines_without_boxes_or_escapes() {
         let accessible = screen(Layout::Lines, Some(200));
-        let drawn = accessible.draw(table());
+        let drawn = accessible.render_table(table());
         assert_eq!(
             drawn,
             "Who: b\u{fc}cherei\nDetails: contact/me/city, contact/me/street\n\n\
@@ -656,7 +666,7 @@ mod tests {
     fn a_purpose_or_state_of_a_newer_program_is_shown_as_it_is() {
         assert_eq!(purpose_name("DeliveryOfGoods"), "Delivery of goods");
         assert_eq!(purpose_name("TeleportationOfGoods"), "TeleportationOfGoods");
-        assert_eq!(term("grant-state", "of_2031"), "of_2031");
-        assert_eq!(term("grant-state", ""), "");
+        assert_eq!(translate_term("grant-state", "of_2031"), "of_2031");
+        assert_eq!(translate_term("grant-state", ""), "");
     }
 }

@@ -18,14 +18,14 @@ use tokio::time::sleep;
 use super::{
     Session,
     arguments::{ActionArgs, ServiceAction},
-    asking,
-    error::{AtPath, CliError, Done},
-    screen::{end_if_json, is_json, say},
+    error::{AtPath, CliError, CliResult},
+    prompt,
+    screen::{end_if_json, is_json, print_message},
 };
 
 /// How long a started node may take to answer. After a power cut it reads its whole store.
 const START_DEADLINE: Duration = Duration::from_secs(20);
-const PAUSE: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Serialize)]
 struct ServiceJson {
@@ -35,7 +35,7 @@ struct ServiceJson {
 }
 
 /// Installs or removes the service, if an action says so, and then prints its status.
-pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done {
+pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> CliResult {
     let settings = Settings::load(&session.home)?;
     let autostart = Autostart::for_home(&session.home, &settings.node);
     let mut autostart = autostart.ok_or_else(|| CliError::usage("cli-no-home-directory"))?;
@@ -61,12 +61,12 @@ pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done
         file,
     })?;
 
-    say(if installed {
+    print_message(if installed {
         "service-installed"
     } else {
         "service-absent"
     })?;
-    say(if running {
+    print_message(if running {
         "service-runs"
     } else {
         "service-rests"
@@ -74,16 +74,16 @@ pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done
 }
 
 async fn is_running(session: &Session) -> bool {
-    session.try_json(ShowStatus::new()).await.is_ok()
+    session.try_call_raw(ShowStatus::new()).await.is_ok()
 }
 
-async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
+async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> CliResult {
     let status = session.client.call(ShowStatus::new().brief(true)).await;
     if status.is_ok_and(|status| status.demo) {
         return Err(CliError::failed(Code::Declined, "node-not-in-demo"));
     }
 
-    let file = passphrase_file.inspect(|file| asking::warn_of_open_file(file));
+    let file = passphrase_file.inspect(|file| prompt::warn_if_others_can_read(file));
     let file = file.map(|file| canonical(file).at_path(file)).transpose()?;
     let autostart_error = |error: io::Error| {
         CliError::failed(
@@ -94,7 +94,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
 
     // An autostart entry is only read by a desktop.
     if unit.manager == Manager::Xdg && !desktop::has_display() && !is_json() {
-        say("service-needs-desktop")?;
+        print_message("service-needs-desktop")?;
     }
 
     unit.install(file.as_deref()).map_err(autostart_error)?;
@@ -102,7 +102,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
     if !is_running(session).await {
         unit.start(file.as_deref()).map_err(autostart_error)?;
     }
-    if becomes(session, NodeState::Running).await {
+    if wait_for_state(session, NodeState::Running).await {
         return Ok(());
     }
 
@@ -114,15 +114,15 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
     Err(CliError::failed(Code::Failed, msg!(id, unit = &unit.name)))
 }
 
-async fn remove(session: &Session, unit: &Autostart) -> Done {
+async fn remove(session: &Session, unit: &Autostart) -> CliResult {
     if !unit.is_installed() {
         return Ok(());
     }
 
     unit.remove().at_path(&unit.file)?;
     if !unit.manager.supervises() && is_running(session).await {
-        session.json(Stop::new()).await?;
-        becomes(session, NodeState::Stopped).await;
+        session.call_raw(Stop::new()).await?;
+        wait_for_state(session, NodeState::Stopped).await;
     }
     Ok(())
 }
@@ -134,11 +134,11 @@ enum NodeState {
 }
 
 /// Waits until the node is in this state. Returns whether that happened in time.
-async fn becomes(session: &Session, state: NodeState) -> bool {
+async fn wait_for_state(session: &Session, state: NodeState) -> bool {
     let should_run = state == NodeState::Running;
     let wait = async {
         while is_running(session).await != should_run {
-            sleep(PAUSE).await;
+            sleep(POLL_INTERVAL).await;
         }
     };
     tokio::time::timeout(START_DEADLINE, wait).await.is_ok()

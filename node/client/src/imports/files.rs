@@ -15,13 +15,13 @@ use std::{
 use allod_formats::import::{
     LooksLike, Member,
     mail::Survey,
-    opening::{Inside, Opener},
+    opening::{Opened, Opener},
 };
 use allod_mail::Role;
 use allod_platform::sandbox::Stopped;
 
 /// The files that one path stands for. Each is unpacked when the iterator reaches it.
-pub type Opened = Box<dyn Iterator<Item = InputFile> + Send>;
+pub type InputFiles = Box<dyn Iterator<Item = InputFile> + Send>;
 
 /// One file to import.
 pub struct InputFile {
@@ -49,7 +49,7 @@ pub enum Content {
 
 /// A file on disk that is not inspected yet.
 #[derive(Clone)]
-pub struct Unopened {
+pub struct UnopenedFile {
     /// Where it is.
     pub path: PathBuf,
     /// Its name. Inside a folder, this is the path from there.
@@ -57,13 +57,13 @@ pub struct Unopened {
     is_named: bool,
 }
 
-impl Unopened {
+impl UnopenedFile {
     /// Returns the file at `path`, or the files in that folder down to `levels` levels of
     /// subfolders.
-    pub fn within(path: &Path, levels: usize) -> impl Iterator<Item = Self> {
+    pub fn walk(path: &Path, levels: usize) -> impl Iterator<Item = Self> {
         let root = Self {
             path: path.to_owned(),
-            name: last_part(path),
+            name: file_name_of(path),
             is_named: true,
         };
 
@@ -104,7 +104,7 @@ impl Unopened {
             }
 
             // Names have the same form as inside an archive, on every system.
-            let name = Path::new(&self.name).join(last_part(&path));
+            let name = Path::new(&self.name).join(file_name_of(&path));
             let name = name
                 .display()
                 .to_string()
@@ -120,7 +120,7 @@ impl Unopened {
     }
 
     /// Returns the file, or its members if it is an archive. Adds the bytes read to `read_bytes`.
-    pub fn open(self, opener: &Opener, read_bytes: &Arc<AtomicU64>) -> Opened {
+    pub fn open(self, opener: &Opener, read_bytes: &Arc<AtomicU64>) -> InputFiles {
         let size_bytes = fs::metadata(&self.path)
             .ok()
             .filter(fs::Metadata::is_file)
@@ -150,15 +150,15 @@ impl Unopened {
         });
 
         let content = match inside {
-            Some(Ok(Inside::Archive(members))) => {
+            Some(Ok(Opened::Archive(members))) => {
                 return Inspected::Archive(Box::new(
-                    members.map(move |member| InputFile::inside(&name, is_named, member)),
+                    members.map(move |member| InputFile::from_member(&name, is_named, member)),
                 ));
             }
-            Some(Ok(Inside::Condensed(bytes))) => Content::Unpacked(bytes),
-            Some(Ok(Inside::Mail(mail))) => Content::Mail(mail),
-            Some(Ok(Inside::Plain(Some(what)))) if !is_named => Content::LeftOut(what),
-            Some(Ok(Inside::Plain(_))) | None => Content::OnDisk(path),
+            Some(Ok(Opened::Condensed(bytes))) => Content::Unpacked(bytes),
+            Some(Ok(Opened::Mail(mail))) => Content::Mail(mail),
+            Some(Ok(Opened::Plain(Some(what)))) if !is_named => Content::LeftOut(what),
+            Some(Ok(Opened::Plain(_))) | None => Content::OnDisk(path),
             Some(Err(why)) => Content::Stopped(why),
         };
 
@@ -175,12 +175,12 @@ pub enum Inspected {
     /// A file that is no archive.
     One(InputFile),
     /// The members of an archive.
-    Archive(Opened),
+    Archive(InputFiles),
 }
 
 impl Inspected {
     /// The file itself, or the members of the archive.
-    pub fn into_files(self) -> Opened {
+    pub fn into_files(self) -> InputFiles {
         match self {
             Self::One(file) => Box::new(once(file)),
             Self::Archive(files) => files,
@@ -190,7 +190,7 @@ impl Inspected {
 
 impl InputFile {
     /// A member of an archive, or the archive itself if unpacking it was stopped.
-    fn inside(archive: &str, is_named: bool, member: Result<Member, Stopped>) -> Self {
+    fn from_member(archive: &str, is_named: bool, member: Result<Member, Stopped>) -> Self {
         let member = match member {
             Ok(member) => member,
             Err(why) => {
@@ -218,7 +218,7 @@ impl InputFile {
 /// Whether to skip a path. Hidden files are skipped, but not a Maildir's folders, which begin with
 /// a dot too. A Maildir's `tmp` holds incomplete mails.
 fn should_skip(path: &Path) -> bool {
-    let name = last_part(path);
+    let name = file_name_of(path);
     let is_maildir = || path.join("cur").is_dir();
 
     // Thunderbird numbers a name that is taken, as in `Sent-1`.
@@ -226,7 +226,7 @@ fn should_skip(path: &Path) -> bool {
         .trim_start_matches('.')
         .trim_end_matches(char::is_numeric)
         .trim_end_matches('-');
-    let role = Role::usual_for(folder_name);
+    let role = Role::guess_from_name(folder_name);
     // These mail folders say nothing about the person's companies.
     if matches!(role, Role::Junk | Role::Sent | Role::Drafts) && (is_maildir() || path.is_file()) {
         return true;
@@ -239,7 +239,7 @@ fn should_skip(path: &Path) -> bool {
 }
 
 /// The last component of a path, or an empty string if it has none.
-pub fn last_part(path: &Path) -> String {
+pub fn file_name_of(path: &Path) -> String {
     path.file_name()
         .map(|name| name.to_string_lossy().into_owned())
         .unwrap_or_default()

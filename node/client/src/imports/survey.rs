@@ -7,7 +7,7 @@ use allod_formats::import::mail::Survey;
 use crate::{Client, ClientError};
 
 /// This many senders fit in one request body, even with the longest names.
-const SENT_AT_ONCE: usize = 1_000;
+const SENDERS_PER_REQUEST: usize = 1_000;
 
 /// Sends a survey to the node. The answer is that of an import, with the number of `mails`.
 ///
@@ -30,7 +30,11 @@ pub async fn send_survey(
 
     let mut senders = survey.senders.values();
     loop {
-        let batch: Vec<_> = senders.by_ref().take(SENT_AT_ONCE).cloned().collect();
+        let batch: Vec<_> = senders
+            .by_ref()
+            .take(SENDERS_PER_REQUEST)
+            .cloned()
+            .collect();
         let request = ImportSenders::new(name, batch)
             .import(total.import.as_ref())
             .dry_run(dry_run);

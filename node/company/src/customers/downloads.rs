@@ -8,13 +8,13 @@ use allod_api::{
 };
 use allod_app::{
     server::{Api, Reply, Routes, bad_parameter},
-    shards::Others,
+    shards::OtherShards,
 };
 use allod_client::ClientError;
 use allod_messages::{Lang, locale::Locale};
 use allod_protocol::{
     model::{
-        id::{RelationshipId, some_of},
+        id::{RelationshipId, join_first_ids},
         refusal::Refusal,
     },
     sharing::downloads::{self, BeginDownload, DOWNLOADS_MAX, DownloadId, DownloadView},
@@ -53,7 +53,7 @@ pub fn routes() -> Routes {
 
 async fn download_customers(
     api: Api,
-    others: Others,
+    others: OtherShards,
     DownloadCustomers { body: request }: DownloadCustomers,
 ) -> Reply<CustomerFileJson> {
     let search = request.search.as_deref();
@@ -63,7 +63,7 @@ async fn download_customers(
     let locale = Locale::new(lang.ok_or_else(|| bad_parameter("lang", "is not en or fr"))?);
     let found = roster::current(&api).await?.find(&wanted, api.now());
     let mut elsewhere = others
-        .get(|_| Some(ShowCustomerOrder::new().search(search).purpose(purpose)))
+        .call_each(|_| Some(ShowCustomerOrder::new().search(search).purpose(purpose)))
         .await;
     elsewhere.retain(|(_, order)| order.found > order.unconnected);
     let missing = others.missing().first().copied();
@@ -105,7 +105,7 @@ async fn download_customers(
             .call(shard, &part)
             .await
             .map_err(|error| match error {
-                ClientError::Answered(error) if error.id == "downloads-too-many" => {
+                ClientError::Rejected(error) if error.id == "downloads-too-many" => {
                     Refusal::TooManyDownloads {
                         most: DOWNLOADS_MAX as u64,
                     }
@@ -133,7 +133,7 @@ async fn download_rows(
 ) -> Reply<Items<ListedCustomerJson>> {
     let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
     let known = api.output(downloads::ListDownloads).await?;
-    let id = DownloadId::whole(&id).filter(|id| known.iter().all(|view| view.download.id != *id));
+    let id = DownloadId::parse(&id).filter(|id| known.iter().all(|view| view.download.id != *id));
     let id = id.ok_or_else(|| bad_parameter("id", "is not the whole id of a new download"))?;
     let found = roster::current(&api).await?.find(&wanted, api.now());
     let mut rows = Vec::new();
@@ -146,7 +146,7 @@ async fn download_rows(
         |row| rows.push(row),
     )
     .await?;
-    Ok(Items::all(rows))
+    Ok(Items::single_page(rows))
 }
 
 /// Records that these people are in a file, and passes on the row of each.
@@ -182,17 +182,21 @@ async fn record(
     Ok(())
 }
 
-async fn list_downloads(api: Api, others: Others, _: ListDownloads) -> Reply<Items<DownloadJson>> {
+async fn list_downloads(
+    api: Api,
+    others: OtherShards,
+    _: ListDownloads,
+) -> Reply<Items<DownloadJson>> {
     let parts = parts(&api, &others)
         .await?
         .into_iter()
         .map(|(_, part)| part);
-    Ok(Items::all(merge::downloads(parts)))
+    Ok(Items::single_page(merge::downloads(parts)))
 }
 
 /// What each shard has recorded, with its number.
-async fn parts(api: &Api, others: &Others) -> Reply<Vec<(u8, DownloadJson)>> {
-    let theirs = others.get(|_| Some(ListDownloads::new())).await;
+async fn parts(api: &Api, others: &OtherShards) -> Reply<Vec<(u8, DownloadJson)>> {
+    let theirs = others.call_each(|_| Some(ListDownloads::new())).await;
     let theirs = theirs
         .into_iter()
         .flat_map(|(shard, page)| page.items.into_iter().map(move |part| (shard, part)));
@@ -202,7 +206,7 @@ async fn parts(api: &Api, others: &Others) -> Reply<Vec<(u8, DownloadJson)>> {
     let shown = |DownloadView {
                      download,
                      due_for,
-                     is_cut,
+                     is_truncated: is_cut,
                  }| DownloadJson {
         download: download.id.long(),
         file: download.file,
@@ -215,14 +219,14 @@ async fn parts(api: &Api, others: &Others) -> Reply<Vec<(u8, DownloadJson)>> {
 
     Ok(views
         .into_iter()
-        .map(|view| (others.own(), shown(view)))
+        .map(|view| (others.own_shard(), shown(view)))
         .chain(theirs)
         .collect())
 }
 
 async fn forget_download(
     api: Api,
-    mut others: Others,
+    mut others: OtherShards,
     ForgetDownload { id }: ForgetDownload,
 ) -> Reply<DoneJson> {
     if !others.is_empty() {
@@ -235,15 +239,15 @@ async fn forget_download(
         if !ids.clone().all_equal() {
             return Err(Refusal::Ambiguous {
                 beginning: id,
-                fits: some_of(ids),
+                fits: join_first_ids(ids),
             }
             .into());
         }
 
         others.retain(has_part);
-        let is_forgotten = !others.repeat::<IgnoredAny>().await.is_empty();
+        let is_forgotten = !others.forward_request::<IgnoredAny>().await.is_empty();
         match others.missing().first() {
-            _ if has_part(others.own()) => {}
+            _ if has_part(others.own_shard()) => {}
             _ if is_forgotten => return Ok(DoneJson::done()),
             Some(shard) => return Err(away(*shard)),
             None => {}
@@ -252,7 +256,7 @@ async fn forget_download(
 
     // A download that was forgotten by half would miss revocations, so this goes on if the caller
     // hangs up.
-    let forgotten = api.to_its_end(|api| async move {
+    let forgotten = api.run_to_completion(|api| async move {
         while !api.output(downloads::ForgetDownload(id.clone())).await? {}
         Ok(())
     });

@@ -30,8 +30,8 @@ use allod_protocol::{
         time::Timestamp,
     },
     peer::{
-        case::{Case, Shelf},
-        chosen::Chosen,
+        case::{Case, CaseTable},
+        chosen_labels::ChosenLabels,
         relationship::Relationship,
     },
     sharing::{
@@ -40,7 +40,7 @@ use allod_protocol::{
         terms::Proposal,
     },
     step::{
-        command::{self, AskDirection, LoanView, PeerState, PersonView, Usage},
+        command::{self, AskDirection, HeldGrantView, PeerState, PersonView, Usage},
         table::{Key, Table},
         tx::{StepError, Tx},
     },
@@ -123,24 +123,28 @@ fn standings(
 ) -> Result<Vec<(Standing, Option<Activity>)>, StepError> {
     let mut all = Vec::new();
     let cases = [
-        Request::prefix(Shelf::Open),
-        Ask::prefix(Shelf::Open),
-        Proposal::prefix(Shelf::Open),
+        Request::key_prefix(CaseTable::Open),
+        Ask::key_prefix(CaseTable::Open),
+        Proposal::key_prefix(CaseTable::Open),
     ];
-    let tables = [Table::Listed, Table::Chosen, Table::Relationships];
+    let tables = [
+        Table::FeedPositions,
+        Table::ChosenNames,
+        Table::Relationships,
+    ];
     tx.prefetch(
         cases.into_iter().chain(tables.map(Key::table)),
         people.iter().copied(),
     )?;
 
     for id in people {
-        let chosen = Chosen::of(tx, id)?;
+        let chosen = ChosenLabels::load_or_default(tx, id)?;
         let peer = Relationship::find(tx, id)?;
         let peer = peer.filter(|peer| peer.state != PeerState::Closed);
-        let requests = Request::open_with(tx, id)?
+        let requests = Request::load_open_with(tx, id)?
             .into_iter()
             .filter(|request| !request.is_ours);
-        let ask = Ask::open_with(tx, id)?
+        let ask = Ask::load_open_with(tx, id)?
             .into_iter()
             .find(|ask| ask.direction == AskDirection::In);
 
@@ -148,23 +152,23 @@ fn standings(
             is_named: chosen.name.is_some(),
             is_doubted: peer.as_ref().is_some_and(|peer| {
                 peer.doubts
-                    .shown(tx.wall())
+                    .views(tx.wall())
                     .any(|doubt| doubt.id != "doubt-we-are-paused")
             }),
             proposes: peer.is_some()
-                && Proposal::open_with(tx, id)?
+                && Proposal::load_open_with(tx, id)?
                     .iter()
                     .any(Proposal::is_our_turn),
             requests: requests
-                .map(|request| (request.answer_due(), request.shown))
+                .map(|request| (request.answer_due(), request.shown_id))
                 .collect(),
             ask: if peer.is_some() {
-                ask.map(|ask| ask.shown)
+                ask.map(|ask| ask.shown_id)
             } else {
                 None
             },
         };
-        all.push((standing, feed::last_deed(tx, id)?));
+        all.push((standing, feed::last_activity(tx, id)?));
     }
     Ok(all)
 }
@@ -219,12 +223,12 @@ impl CustomerFilter {
     pub fn fits(&self, view: &PersonView) -> bool {
         let searched = searched(&view.name, view.customer.as_deref());
         let is_lent = |word: &String| {
-            view.loans
+            view.grants
                 .iter()
                 .flat_map(lent_words)
                 .any(|lent| lent == *word)
         };
-        (self.purpose.is_none() || !view.loans.is_empty())
+        (self.purpose.is_none() || !view.grants.is_empty())
             && self.words.iter().enumerate().all(|(place, word)| {
                 searched.contains(word.as_str())
                     || self.is_in_contact(view.id, place)
@@ -253,7 +257,7 @@ fn searched(name: &str, number: Option<&str>) -> String {
         .join(" ")
 }
 
-fn lent_words(loan: &LoanView) -> impl Iterator<Item = String> {
+fn lent_words(loan: &HeldGrantView) -> impl Iterator<Item = String> {
     loan.records
         .iter()
         .flat_map(|(_, fields)| fields)
@@ -278,7 +282,7 @@ impl Roster {
         let (deed, selectors) = known.last.as_ref()?;
         Some(Activity {
             person,
-            deed: *deed,
+            kind: *deed,
             selectors: selectors.to_vec(),
             at: known.changed,
         })
@@ -373,10 +377,10 @@ impl Roster {
         }
 
         // Small loans come first, so that a long column can't keep an address from being found.
-        view.loans.sort_by_key(|loan| loan.records.len());
+        view.grants.sort_by_key(|loan| loan.records.len());
         let mut purposes = Vec::<(Option<usize>, Timestamp)>::new();
         let mut words = Vec::new();
-        for loan in &view.loans {
+        for loan in &view.grants {
             let place = place(&loan.purpose);
             let ends = loan.ends.unwrap_or(Timestamp::NEVER);
             match purposes.iter_mut().find(|(purpose, _)| *purpose == place) {
@@ -398,7 +402,7 @@ impl Roster {
         let customer = Customer {
             searched: searched(&view.name, view.customer.as_deref()).into(),
             changed: last.as_ref().map_or(view.since, |last| last.at),
-            last: last.map(|last| (last.deed, self.shared(last.selectors))),
+            last: last.map(|last| (last.kind, self.shared(last.selectors))),
             name: view.name.into(),
             number: view.customer.map(Into::into),
             state: view.state,
@@ -509,7 +513,7 @@ fn trimmed(mut view: PersonView) -> PersonView {
     /// What a value takes in memory besides its own bytes.
     const OVERHEAD_BYTES: usize = 64;
     let mut spent_bytes = 0;
-    for loan in &mut view.loans {
+    for loan in &mut view.grants {
         loan.records.retain_mut(|(_, fields)| {
             fields.retain(|(_, value)| {
                 spent_bytes += value.encode().len() + OVERHEAD_BYTES;
@@ -520,7 +524,7 @@ fn trimmed(mut view: PersonView) -> PersonView {
         loan.records.shrink_to_fit();
     }
 
-    view.is_cut |= spent_bytes > PERSON_MAX_BYTES;
+    view.is_truncated |= spent_bytes > PERSON_MAX_BYTES;
     view
 }
 
@@ -554,10 +558,11 @@ pub async fn knowing(
         people.dedup();
         // The feed would never correct somebody whom it does not list.
         let listed = api.step(move |tx| {
-            tx.prefetch([Table::Listed], people.iter().copied())?;
-            let listed = people
-                .into_iter()
-                .map(|id| tx.has(&Key::listed(id)).map(|is| is.then_some(id)));
+            tx.prefetch([Table::FeedPositions], people.iter().copied())?;
+            let listed = people.into_iter().map(|id| {
+                tx.has(&Key::feed_position_of(id))
+                    .map(|is| is.then_some(id))
+            });
             Ok(listed.flatten_ok().collect::<Result<Vec<_>, _>>()?)
         });
         let listed = listed.await?;
@@ -570,7 +575,7 @@ pub async fn knowing(
 /// turn after each page.
 async fn read_up(api: &Api, enough: usize) -> Result<OwnedMutexGuard<Roster>, Failure> {
     loop {
-        let mut roster = api.kept::<Mutex<Roster>>().lock_owned().await;
+        let mut roster = api.state::<Mutex<Roster>>().lock_owned().await;
         if roster.is_partial() && roster.people.len() >= enough || roster.read_on(api).await? {
             return Ok(roster);
         }
@@ -579,7 +584,7 @@ async fn read_up(api: &Api, enough: usize) -> Result<OwnedMutexGuard<Roster>, Fa
 
 /// Drops the roster. The engine must be locked already, or it could be filled again.
 pub async fn forget(api: &Api) {
-    *api.kept::<Mutex<Roster>>().lock().await = Roster::default();
+    *api.state::<Mutex<Roster>>().lock().await = Roster::default();
 }
 
 /// Brings a company's roster up to date, as after unlocking, and links the records of those who
@@ -606,7 +611,7 @@ pub async fn prepare(api: Api) {
 
 /// Keeps the roster up to date until the node stops, so that no screen has much to catch up with.
 pub async fn follow(api: Api) {
-    let mut moved = api.event_buffer().changes.feed();
+    let mut moved = api.event_buffer().changes.subscribe_feed();
     let following = async {
         loop {
             prepare(api.clone()).await;
@@ -626,7 +631,7 @@ mod tests {
     use super::*;
 
     fn lends(roster: &mut Roster, customer: u8, loans: &[(&Purpose, Option<Timestamp>)]) {
-        let loans = loans.iter().map(|&(purpose, ends)| LoanView {
+        let loans = loans.iter().map(|&(purpose, ends)| HeldGrantView {
             grant: String::new(),
             purpose: purpose.clone(),
             mode: Mode::Follow,
@@ -643,8 +648,8 @@ mod tests {
             customer: None,
             state: PeerState::Paired,
             since: Timestamp::from_millis(0),
-            loans: loans.collect(),
-            is_cut: false,
+            grants: loans.collect(),
+            is_truncated: false,
             is_paused: false,
             withheld: Vec::new(),
         };

@@ -10,17 +10,17 @@ use allod_api::{
 };
 use allod_app::{
     index::with_index,
-    server::{Api, Reply, Routes, input::rows_to_skip, page},
-    shards::{Others, Positions},
+    server::{Api, Reply, Routes, input::parse_offset, parse_page},
+    shards::{MergedCursor, OtherShards},
 };
 use allod_protocol::{
     exchanges::rights::Request,
     model::{id::RelationshipId, purpose::Purpose},
-    peer::case::{Case, Shelf},
+    peer::case::{Case, CaseTable},
     sharing::{
         audit,
         feed::RecentActivity,
-        systems::{System, WaitingPurges},
+        systems::{ListPendingPurges, System},
     },
     step::{
         command::{Page, PeerState, Usage},
@@ -48,18 +48,18 @@ pub fn routes() -> Routes {
 
 async fn customer_table(
     api: Api,
-    others: Others,
+    others: OtherShards,
     request: ListCustomers,
 ) -> Reply<CustomerTableJson> {
     let wanted = wanted(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
-    let Page { limit, after } = page(request.limit, request.after.clone())?;
-    let at = Positions::read(if others.is_empty() {
+    let Page { limit, after } = parse_page(request.limit, request.after.clone())?;
+    let at = MergedCursor::parse(if others.is_empty() {
         None
     } else {
         after.as_deref()
     });
     let skipped = if at.0.is_empty() {
-        rows_to_skip(after.as_deref())? as usize
+        parse_offset(after.as_deref())? as usize
     } else {
         0
     };
@@ -69,7 +69,7 @@ async fn customer_table(
         wanted.purpose.clone()
     };
     if let Some(purpose) = searched.clone() {
-        api.run(audit::Searched(purpose)).await?;
+        api.run(audit::RecordSearch(purpose)).await?;
     }
 
     let table = if others.is_empty() {
@@ -121,7 +121,7 @@ async fn own_table(
         if !rest.is_empty() {
             viewed.push(None);
         }
-        api.run(audit::Viewed(viewed)).await?;
+        api.run(audit::RecordView(viewed)).await?;
     }
 
     let usage = if wanted.purpose.is_some() {
@@ -178,8 +178,10 @@ async fn unconnected(
     }
     let words = wanted.words.clone();
     let [skip, limit] = [skipped, limit].map(|n| u32::try_from(n).unwrap_or(u32::MAX));
-    let (count, contacts) =
-        with_index(api, move |index| index.unconnected(&words, skip, limit)).await?;
+    let (count, contacts) = with_index(api, move |index| {
+        index.search_unlinked_contacts(&words, skip, limit)
+    })
+    .await?;
     Ok((count, contacts.into_iter().map(unconnected_row).collect()))
 }
 
@@ -187,10 +189,10 @@ async fn unconnected(
 /// is read, so that only those who are shown are told of a use.
 async fn whole_table(
     api: &Api,
-    others: &Others,
+    others: &OtherShards,
     request: &ListCustomers,
     wanted: &CustomerFilter,
-    mut at: Positions,
+    mut at: MergedCursor,
     skipped: usize,
     limit: usize,
 ) -> Reply<CustomerTableJson> {
@@ -199,7 +201,7 @@ async fn whole_table(
             .and_then(|at| at.parse::<u32>().ok())
             .unwrap_or(0) as usize
     };
-    let own = others.own();
+    let own = others.own_shard();
     let first = skipped + limit;
     let search = request.search.as_deref();
     let purpose = request.purpose.as_deref();
@@ -218,7 +220,7 @@ async fn whole_table(
 
     let (order, mut orders) = join(
         own_order(api, wanted, so_far, start(own), first),
-        others.get(order_of),
+        others.call_each(order_of),
     )
     .await;
     orders.push((own, order?));
@@ -239,7 +241,7 @@ async fn whole_table(
     let (after, count) = share(own);
     let (table, mut tables) = join(
         own_table(api, wanted, so_far, after, count),
-        others.get(rows_of),
+        others.call_each(rows_of),
     )
     .await;
     tables.push((own, table?));
@@ -277,7 +279,7 @@ async fn whole_table(
         next: ends
             .iter()
             .any(|(_, end, order)| *end < order.found)
-            .then(|| at.written()),
+            .then(|| at.encode()),
         purposes: purposes(
             orders
                 .iter()
@@ -342,12 +344,12 @@ async fn own_order(
 /// Finds out who keeps confirmations of purges waiting.
 fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
     const LOOKED_AT: usize = 100;
-    let mut waiting = Task::run(WaitingPurges, tx)?;
+    let mut waiting = Task::run(ListPendingPurges, tx)?;
     let mut systems = Vec::new();
     waiting.sort_by_key(|(_, since)| *since);
-    for system in System::all(tx)? {
+    for system in System::load_all(tx)? {
         for (person, _) in waiting.iter().take(LOOKED_AT) {
-            if !system.has_followed(tx, *person)? {
+            if !system.has_confirmed(tx, *person)? {
                 systems.push(system.name);
                 break;
             }
@@ -368,20 +370,20 @@ fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
 
 async fn customer_news(
     api: Api,
-    others: Others,
+    others: OtherShards,
     request: ShowCustomerNews,
 ) -> Reply<CustomerNewsJson> {
-    let (own, theirs) = join(own_news(&api, request.so_far), others.repeat()).await;
+    let (own, theirs) = join(own_news(&api, request.so_far), others.forward_request()).await;
     Ok(theirs.into_iter().fold(own?, merge::news))
 }
 
 /// Some of the customers who have an open request.
 fn requesting(tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StepError> {
     const LOOKED_AT: usize = 50;
-    let rows = tx.scan_raw(&Request::prefix(Shelf::Open), None, LOOKED_AT)?;
+    let rows = tx.scan_raw(&Request::key_prefix(CaseTable::Open), None, LOOKED_AT)?;
     Ok(rows
         .iter()
-        .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(2)))
+        .map(|(key, _)| RelationshipId::from_bytes(key.id_at(2)))
         .collect())
 }
 

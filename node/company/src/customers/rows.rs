@@ -3,14 +3,14 @@
 use allod_api::{CustomerNameJson, ListedCustomerJson, ListedLoanJson, OwnContactJson, Time};
 use allod_app::{
     index::with_index,
-    server::{Api, Reply, bad_parameter, input::read_purpose},
+    server::{Api, Reply, bad_parameter, input::parse_purpose},
 };
 use allod_messages::{
+    fields::split_path,
     record_text::{name_in, text_in},
-    things::parts,
 };
 use allod_protocol::{
-    operations::customer_list::NUMBER,
+    operations::customer_list::NUMBER_FIELD,
     step::command::{PeerState, PersonView},
 };
 use serde_json::Value;
@@ -33,10 +33,10 @@ pub async fn wanted(
         ));
     }
 
-    let mut filter = CustomerFilter::new(search, purpose.map(read_purpose).transpose()?);
+    let mut filter = CustomerFilter::new(search, purpose.map(parse_purpose).transpose()?);
     if !filter.words.is_empty() {
         let words = filter.words.clone();
-        filter.in_contacts = with_index(api, move |index| index.customers_with(&words)).await?;
+        filter.in_contacts = with_index(api, move |index| index.search_customers(&words)).await?;
     }
     Ok(filter)
 }
@@ -51,9 +51,9 @@ pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCusto
         shard: None,
         paused: view.is_paused,
         lent: view
-            .loans
+            .grants
             .iter()
-            .map(|loan| ListedLoanJson::of(loan, column_max))
+            .map(|loan| ListedLoanJson::new(loan, column_max))
             .collect(),
         last: roster.last_deed(view.id).as_ref().map(Into::into),
     }
@@ -61,9 +61,9 @@ pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCusto
 
 /// The row of a customer who is only in the company's own records.
 pub fn unconnected_row((record, fields): (String, Value)) -> ListedCustomerJson {
-    let [name, customer] =
-        [name_in(&fields), text_in(&fields, NUMBER)].map(|text| (!text.is_empty()).then_some(text));
-    let name = name.unwrap_or_else(|| parts(&record).1.to_owned());
+    let [name, customer] = [name_in(&fields), text_in(&fields, NUMBER_FIELD)]
+        .map(|text| (!text.is_empty()).then_some(text));
+    let name = name.unwrap_or_else(|| split_path(&record).1.to_owned());
     ListedCustomerJson {
         who: CustomerNameJson {
             person: String::new(),

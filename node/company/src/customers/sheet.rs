@@ -4,12 +4,13 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use allod_api::{LentValueJson, ListedCustomerJson};
-use allod_formats::export::no_formula;
+use allod_formats::export::escape_formulas;
 use allod_messages::{
     Lang,
     customers::{labels, purpose_name},
-    locale::{Locale, time},
-    plain, things,
+    fields,
+    locale::{Locale, timestamp_of},
+    plain,
 };
 use allod_protocol::model::value::Type;
 use itertools::Itertools;
@@ -55,7 +56,7 @@ impl Sheet {
         let word = |yes: bool| locale.text(if yes { "page-yes" } else { "page-no" });
         let mut lends = one.lent.iter().map(|loan| {
             let mut purpose = purpose_name(locale, &loan.purpose);
-            if let Some(day) = time(&loan.as_of).and_then(|at| locale.local_date(at)) {
+            if let Some(day) = timestamp_of(&loan.as_of).and_then(|at| locale.local_date(at)) {
                 purpose = format!("{purpose}, {} {day}", locale.text("customers-as-of"));
             }
             format!("{} ({purpose})", labels(locale, &loan.selectors).join(", "))
@@ -66,7 +67,7 @@ impl Sheet {
             word(one.who.self_named),
             one.who.customer.clone().unwrap_or_default(),
             one.who.person.clone(),
-            time(&one.since)
+            timestamp_of(&one.since)
                 .and_then(|since| locale.local_date(since))
                 .map(|day| day.to_string())
                 .unwrap_or_default(),
@@ -91,9 +92,9 @@ impl Sheet {
     }
 
     fn text(&self, lent: &LentValueJson) -> String {
-        let text = || things::read(&self.locale, &lent.value);
+        let text = || fields::format_untyped(&self.locale, &lent.value);
         match lent.r#type.known() {
-            Some(Type::Bytes) => things::written(
+            Some(Type::Bytes) => fields::format_value(
                 &self.locale,
                 &lent.selector,
                 lent.r#type.as_str(),
@@ -122,8 +123,8 @@ impl Sheet {
 
         columns.sort_by_cached_key(|selector| {
             (
-                !things::is_mine(selector),
-                things::place(selector),
+                !fields::is_own_detail(selector),
+                fields::schema_position(selector),
                 *selector,
             )
         });
@@ -143,7 +144,7 @@ impl Sheet {
             csv.write_record(cells.iter().map(|cell| safe(cell)))
                 .expect("all rows are equally long, and in memory");
         };
-        let label = |selector: &str| things::selector_label(locale, selector);
+        let label = |selector: &str| fields::selector_label(locale, selector);
         let mut headings = HEADINGS
             .iter()
             .map(|id| locale.text(id))
@@ -181,5 +182,5 @@ fn cut(text: &str) -> String {
 /// A cell that no spreadsheet runs as a formula. An English one splits a French file at its commas.
 fn safe(cell: &str) -> String {
     // A plain text has no tabs, so they can stand in for the commas.
-    no_formula(&plain(&cut(cell)).replace(',', "\t")).replace('\t', ",")
+    escape_formulas(&plain(&cut(cell)).replace(',', "\t")).replace('\t', ",")
 }

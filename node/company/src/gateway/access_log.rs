@@ -164,7 +164,7 @@ impl Drop for Line<'_> {
         let ms = took.as_millis();
         if let Some(key) = self.key.0.get() {
             tracing::info!(%id, key = %key.long(), %method, %route, status, ms, "a call");
-        } else if let Some(times) = locked(&self.log.strangers).count() {
+        } else if let Some(times) = locked(&self.log.strangers).record_occurrence() {
             tracing::info!(%id, %method, %route, status, times, "a call without a valid key");
         }
     }

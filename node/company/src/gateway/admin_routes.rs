@@ -6,8 +6,8 @@ use allod_api::{
     Items, KeyJson, ListKeys, ListSystems, RemoveKey, RemoveSystem, SystemJson, Time,
 };
 use allod_app::{
-    server::{Api, Reply, Routes, read_optional_time},
-    shards::Others,
+    server::{Api, Reply, Routes, parse_optional_timestamp},
+    shards::OtherShards,
 };
 use allod_core::failure::NodeRefusal;
 use allod_daemon::HasNode;
@@ -41,10 +41,10 @@ pub fn routes() -> Routes {
     )
 }
 
-async fn key_list(api: Api, others: Others, _: ListKeys) -> Reply<Items<KeyJson>> {
-    let mut keys = Items::<KeyJson>::all(api.output(api_keys::ListKeys).await?);
+async fn key_list(api: Api, others: OtherShards, _: ListKeys) -> Reply<Items<KeyJson>> {
+    let mut keys = Items::<KeyJson>::single_page(api.output(api_keys::ListKeys).await?);
     for theirs in others
-        .repeat::<Items<KeyJson>>()
+        .forward_request::<Items<KeyJson>>()
         .await
         .into_iter()
         .flat_map(|(_, listed)| listed.items)
@@ -62,12 +62,12 @@ async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
         .iter()
         .map(|word| word.parse())
         .collect::<Result<_, Refusal>>()?;
-    let until = read_optional_time(&request.until)?;
+    let until = parse_optional_timestamp(&request.until)?;
     let mut random = zeroize::Zeroizing::new([0; 32]);
     allod_platform::rng().fill_bytes(&mut *random);
     let secret = format!("{SECRET_PREFIX}{}", HEXLOWER.encode(&*random));
     let name = request.name.trim().to_owned();
-    let hash = SecretHash::of(secret.as_bytes());
+    let hash = SecretHash::from_secret(secret.as_bytes());
 
     let key = api
         .output(systems::AddKey {
@@ -89,15 +89,15 @@ async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
     Ok(api.output(api_keys::RemoveKey(id)).await?.into())
 }
 
-async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<SystemJson>> {
+async fn system_list(api: Api, others: OtherShards, _: ListSystems) -> Reply<Items<SystemJson>> {
     let views = api.output(systems::ListSystems).await?;
-    let attempts = api.kept::<webhook::Attempts>();
+    let attempts = api.state::<webhook::Attempts>();
     let failures = Vec::from_iter(
         views
             .iter()
             .map(|view| attempts.failure(view.system.webhook.as_ref()?)),
     );
-    let mut systems = Items::<SystemJson>::all(views);
+    let mut systems = Items::<SystemJson>::single_page(views);
     systems
         .items
         .iter_mut()
@@ -105,7 +105,7 @@ async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<Sy
         .for_each(|(system, failure)| system.webhook_failed = failure);
 
     for theirs in others
-        .repeat::<Items<SystemJson>>()
+        .forward_request::<Items<SystemJson>>()
         .await
         .into_iter()
         .flat_map(|(_, listed)| listed.items)
@@ -163,11 +163,11 @@ async fn system_webhook(api: Api, request: ChangeWebhook) -> Reply<ChangedWebhoo
         replaces_secret,
     };
     let (webhook_secret, former_secret_until) = match api.output(change).await? {
-        SecretChange::Kept => (None, None),
+        SecretChange::Unchanged => (None, None),
         SecretChange::First => (Some(secret), None),
         SecretChange::Replaced(until) => (Some(secret), Some(Time(until))),
     };
-    api.kept::<webhook::Changed>().0.notify_one();
+    api.state::<webhook::Changed>().0.notify_one();
     Ok(ChangedWebhookJson {
         system,
         webhook_secret,

@@ -64,7 +64,7 @@ impl ApiKeyCheck {
             }
             _ => tokio::select! {
                 biased;
-                failure = lease.lapsed() => return Err(failure),
+                failure = lease.wait_until_lapsed() => return Err(failure),
                 used = self.api.output(UseKey(hash)) => used?,
             },
         };
@@ -83,7 +83,12 @@ pub async fn require_scope(
     caller: Caller,
     request: Request,
 ) -> Result<Request, ApiError> {
-    if caller.key.scopes.iter().any(|scope| scope.word() == word) {
+    if caller
+        .key
+        .scopes
+        .iter()
+        .any(|scope| scope.keyword() == word)
+    {
         return Ok(request);
     }
     Err(NodeRefusal::LacksScope {
@@ -96,5 +101,5 @@ fn secret_of(authorization: &HeaderValue) -> Option<SecretHash> {
     let (scheme, secret) = authorization.to_str().ok()?.split_once(' ')?;
     scheme
         .eq_ignore_ascii_case("bearer")
-        .then(|| SecretHash::of(secret.trim().as_bytes()))
+        .then(|| SecretHash::from_secret(secret.trim().as_bytes()))
 }

@@ -6,15 +6,15 @@ use allod_api::{
 };
 use allod_app::{
     asks,
-    pairing::routes::{invite as invite_customer, pairing_json, read_planned_ask},
-    server::{Api, Reply, bad_parameter, internal},
+    pairing::routes::{invite as invite_customer, pairing_json, parse_planned_ask},
+    server::{Api, Reply, bad_parameter, internal_failure},
 };
 use allod_core::limits::LONG_POLL;
 use allod_formats::qr;
 use allod_messages::failure::error_json;
 use allod_protocol::{
     model::{id::InvitationId, refusal::Refusal},
-    step::command::{self, PairingView, WordsAre},
+    step::command::{self, PairingView, WordsComparison},
 };
 use axum::Extension;
 use serde_json::json;
@@ -52,14 +52,16 @@ pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJs
 
 /// The QR code of a text, without the XML declaration, so that it can stand inside a web page.
 fn picture(text: &str) -> Reply<String> {
-    let svg = qr::Code::of(text).map_err(|_| internal("qr"))?.svg();
+    let svg = qr::Code::new(text)
+        .map_err(|_| internal_failure("qr"))?
+        .to_svg();
     Ok(svg[svg.find("<svg").unwrap_or(0)..].to_owned())
 }
 
 /// Looks at the pairing of an invitation for a customer. Those that the company's people began
 /// themselves, by accepting or inviting, are not found.
 async fn look(api: &Api, id: &str) -> Reply<PairingView> {
-    let id = InvitationId::whole(id).ok_or(Refusal::NoSuchPairing {})?;
+    let id = InvitationId::parse(id).ok_or(Refusal::NoSuchPairing {})?;
     let view = api.output(command::Pairing { id }).await?;
     if view.customer.is_some() {
         Ok(view)
@@ -114,9 +116,9 @@ pub async fn confirm(
     }
 
     let words = if request.same {
-        WordsAre::TheSame
+        WordsComparison::Same
     } else {
-        WordsAre::Different
+        WordsComparison::Different
     };
     unnamed(
         api.output(command::Confirm {
@@ -128,6 +130,6 @@ pub async fn confirm(
 }
 
 pub async fn ask(api: Api, request: GatewayAsk) -> Reply<AskedJson> {
-    let ask = read_planned_ask(request.body)?;
+    let ask = parse_planned_ask(request.body)?;
     asks::routes::send(&api, person(&api, request.person).await?.long(), *ask).await
 }

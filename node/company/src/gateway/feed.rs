@@ -4,14 +4,14 @@ use allod_api::{
     ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayListPeople,
     GatewayReadFeed, Items, ListedPersonJson, PersonState,
 };
-use allod_app::server::{Api, Parameters, Reply, bad_parameter, page};
-use allod_core::system::reached;
+use allod_app::server::{Api, Parameters, Reply, bad_parameter, parse_page};
+use allod_core::system::wait_for_flag;
 use allod_protocol::{
     model::{id::RelationshipId, refusal::Refusal},
     sharing::{
         api_keys::UseKey,
         feed::{ListPeople, ReadFeed, positions::Positions},
-        systems::Done,
+        systems::ConfirmProgress,
     },
 };
 use tokio::time::{Instant, sleep_until};
@@ -26,10 +26,10 @@ pub async fn list_people(
 ) -> Reply<Items<ListedPersonJson>> {
     // The operation takes an empty number for none, but a caller whose variable is empty must not
     // get everybody.
-    let customer = query.read("customer", "a text")?;
-    let page = page(request.limit, request.after)?;
+    let customer = query.parse("customer", "a text")?;
+    let page = parse_page(request.limit, request.after)?;
     let read = |id: &str| {
-        RelationshipId::whole(id)
+        RelationshipId::parse(id)
             .ok_or_else(|| bad_parameter("after", "is not the `next` of a page"))
     };
     let after = page.after.as_deref().map(read).transpose()?;
@@ -48,7 +48,7 @@ pub async fn list_people(
         .map(|(id, customer, state, is_paused)| ListedPersonJson {
             person: id.long(),
             customer,
-            state: PersonState::of(state, is_paused),
+            state: PersonState::new(state, is_paused),
         });
     Ok(Items {
         items: items.collect(),
@@ -59,9 +59,11 @@ pub async fn list_people(
 pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Reply<FeedJson> {
     let FeedQuery { after, limit, wait } = FeedQuery::read(request)?;
     // A home that was restored from one shard's backup gets the cursors of the whole company.
-    let is_of_shards = after.as_ref().is_some_and(|after| after.single().is_none());
-    let after = after.and_then(|after| after.single());
-    let mut moved = api.event_buffer().changes.feed();
+    let is_of_shards = after
+        .as_ref()
+        .is_some_and(|after| after.single_cursor().is_none());
+    let after = after.and_then(|after| after.single_cursor());
+    let mut moved = api.event_buffer().changes.subscribe_feed();
     let until = Instant::now() + wait;
     loop {
         let page = api.output(ReadFeed { after, limit }).await?;
@@ -71,7 +73,7 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
             && tokio::select! {
                 biased;
                 () = sleep_until(until) => false,
-                () = reached(api.stopping()) => false,
+                () = wait_for_flag(api.stopping()) => false,
                 changed = moved.changed() => changed.is_ok(),
             };
 
@@ -101,9 +103,9 @@ pub async fn done(api: Api, caller: Caller, request: GatewayDone) -> Reply<FeedC
     let cursor = request
         .cursor
         .parse::<Positions>()?
-        .single()
+        .single_cursor()
         .ok_or(Refusal::OldCursor {})?;
-    api.run(Done {
+    api.run(ConfirmProgress {
         system: system.clone(),
         cursor,
         except: Vec::new(),

@@ -12,13 +12,13 @@ use std::{
 };
 
 use allod_api::{GatewayConfirm, GatewayPassed, Operation};
-use allod_app::server::{Api, ApiError, Reply, Routes, input::Whole, internal};
+use allod_app::server::{Api, ApiError, Reply, Routes, input::BufferedBody, internal_failure};
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_protocol::{
     model::limits::STEP_MAX_BYTES,
     sharing::{
-        calls::{Claim, Find, Found, KeepAnswer, Sweep},
         feed::Cursor,
+        idempotency::{CallStatus, FindCall, IdempotentCall, RemoveExpiredCalls, StoreAnswer},
     },
     step::task::Rider,
 };
@@ -55,7 +55,7 @@ struct Turn(Arc<UnderWay>, [u8; 16]);
 
 impl Turn {
     fn take(api: &Api, id: [u8; 16]) -> Option<Self> {
-        let all = api.kept::<UnderWay>();
+        let all = api.state::<UnderWay>();
         let is_new = locked(&all.0).insert(id);
         is_new.then(|| Self(all, id))
     }
@@ -95,37 +95,40 @@ async fn answer(
         let _turn = turn;
         once(&api, claim, reads_again, head, handler).await
     };
-    Ok(api.to_its_end(work).await?)
+    Ok(api.run_to_completion(work).await?)
 }
 
 async fn once(
     api: &Api,
-    claim: Claim,
+    claim: IdempotentCall,
     reads_again: bool,
     mut head: Parts,
     handler: Next,
 ) -> Reply<Response> {
     let run = |head| handler.run(Request::from_parts(head, axum::body::Body::empty()));
-    match api.output(Find(claim)).await? {
-        Found::Other => Err(NodeRefusal::CallKeyReused {}.into()),
-        Found::Full => Err(NodeRefusal::TooManyCalls {}.into()),
-        Found::Done { feed, .. } if reads_again => {
+    match api.output(FindCall(claim)).await? {
+        CallStatus::Conflict => Err(NodeRefusal::CallKeyReused {}.into()),
+        CallStatus::QuotaExceeded => Err(NodeRefusal::TooManyCalls {}.into()),
+        CallStatus::Done { feed, .. } if reads_again => {
             head.extensions.insert(Repeated(feed));
             Ok(run(head).await)
         }
-        Found::Done { answer: None, .. } => Err(NodeRefusal::CallAnswerLost {}.into()),
-        Found::Done {
+        CallStatus::Done { answer: None, .. } => Err(NodeRefusal::CallAnswerLost {}.into()),
+        CallStatus::Done {
             answer: Some(stored),
             ..
         } => {
             let request = head
                 .extensions
-                .get::<Whole>()
-                .map(Whole::as_ref)
+                .get::<BufferedBody>()
+                .map(BufferedBody::as_ref)
                 .unwrap_or_default();
-            Ok(Json(restored(&stored, request).ok_or_else(|| internal("calls"))?).into_response())
+            Ok(
+                Json(restored(&stored, request).ok_or_else(|| internal_failure("calls"))?)
+                    .into_response(),
+            )
         }
-        Found::New => {
+        CallStatus::New => {
             let rider: Arc<dyn Rider> = Arc::new(claim);
             head.extensions.insert(Arc::downgrade(&rider));
             let response = run(head).await;
@@ -136,7 +139,7 @@ async fn once(
             let (parts, body) = response.into_parts();
             let body = axum::body::to_bytes(body, usize::MAX)
                 .await
-                .map_err(|_| internal("calls"))?;
+                .map_err(|_| internal_failure("calls"))?;
             let kept = if reads_again {
                 Some(String::new())
             } else {
@@ -145,7 +148,7 @@ async fn once(
             if let Some(kept) = kept {
                 // If this fails, the caller still gets the answer, and a repetition is told that it
                 // was lost.
-                let _ = api.output(KeepAnswer(claim, kept)).await;
+                let _ = api.output(StoreAnswer(claim, kept)).await;
             }
             Ok(Response::from_parts(parts, body.into()))
         }
@@ -175,7 +178,7 @@ fn echoed(answer: &mut Map<String, Value>) -> impl Iterator<Item = (&String, &mu
 pub async fn keep_sweeping(api: Api) {
     loop {
         tokio::time::sleep(SWEEP_PAUSE).await;
-        while api.output(Sweep).await == Ok(true) {}
+        while api.output(RemoveExpiredCalls).await == Ok(true) {}
     }
 }
 

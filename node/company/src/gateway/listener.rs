@@ -149,7 +149,7 @@ impl Listener {
     /// Has the company's checks look at its certificate.
     pub(crate) fn show_certificate(&self, api: &Api) {
         if let Some(certificate) = &self.tls {
-            api.kept::<GatewayCertificate>()
+            api.state::<GatewayCertificate>()
                 .0
                 .get_or_init(|| Arc::clone(certificate));
         }
@@ -166,7 +166,7 @@ impl Listener {
         let following = self
             .tls
             .clone()
-            .map(|certificate| (certificate, api.kept::<Reloads>().0.subscribe()));
+            .map(|certificate| (certificate, api.state::<Reloads>().0.subscribe()));
         async move {
             let Some((certificate, mut orders)) = following else {
                 return;

@@ -21,7 +21,7 @@ use allod_protocol::{
     exchanges::rights::{Request, Right},
     model::{refusal::Fact, time::Timestamp},
     peer::case::Case,
-    sharing::systems::{ListSystems, MIRROR, WaitingPurges},
+    sharing::systems::{ListPendingPurges, ListSystems, MIRROR},
     step::{
         command,
         tx::{StepError, Tx},
@@ -62,7 +62,7 @@ struct CachedMetrics(Mutex<Option<(Instant, String)>>);
 
 /// Lists the right and the deadline of each open request to this company.
 fn open_rights(tx: &mut Tx<'_>) -> Result<Vec<(Right, Timestamp)>, StepError> {
-    let theirs = Request::all_open(tx)?
+    let theirs = Request::load_all_open(tx)?
         .into_iter()
         .filter(|request| !request.is_ours);
     Ok(theirs
@@ -72,9 +72,9 @@ fn open_rights(tx: &mut Tx<'_>) -> Result<Vec<(Right, Timestamp)>, StepError> {
 
 pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<Response> {
     let lease = &api.node().lease;
-    if lease.is_of_shard() {
+    if lease.is_on_shard() {
         let hash = key_hash(&headers);
-        let readers = api.kept::<Readers>();
+        let readers = api.state::<Readers>();
         let mut readers = locked(&readers.0);
         readers.retain(|(known, _)| *known != hash);
         readers.push_front((hash, Instant::now()));
@@ -83,7 +83,7 @@ pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<R
 
     let counts = tokio::select! {
         biased;
-        _ = lease.lapsed() => None,
+        _ = lease.wait_until_lapsed() => None,
         counts = recent_counts(&api) => {
             let counts = counts?;
             lease.confirm().is_ok().then_some(counts)
@@ -91,8 +91,8 @@ pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<R
     };
     let own = of_node(&api);
     Ok(answer(counts.map_or_else(
-        || own.text(),
-        |counts| own.text_before(&counts),
+        || own.encode(),
+        |counts| own.encode_before(&counts),
     )))
 }
 
@@ -101,8 +101,8 @@ pub fn for_known_reader(api: &Api, headers: &HeaderMap) -> Option<Response> {
     let hash = key_hash(headers);
     let is_known =
         |(known, at): &([u8; 32], Instant)| *known == hash && at.elapsed() < READER_KNOWN_FOR;
-    let is_known = locked(&api.kept::<Readers>().0).iter().any(is_known);
-    is_known.then(|| answer(of_node(api).text()))
+    let is_known = locked(&api.state::<Readers>().0).iter().any(is_known);
+    is_known.then(|| answer(of_node(api).encode()))
 }
 
 fn key_hash(headers: &HeaderMap) -> [u8; 32] {
@@ -129,38 +129,38 @@ fn answer(text: String) -> Response {
 fn of_node(api: &Api) -> Metrics {
     let mut all = Metrics::default();
     let lease = &api.node().lease;
-    api.kept::<Counts>().add_to(&mut all);
+    api.state::<Counts>().add_to(&mut all);
     let Some(shard) = &api.node().shard else {
         return all;
     };
 
     let roles = ["writer", "standby"].map(|role| (role, u64::from(lease.role() == role)));
-    all.gauges("role", "1 for what this node is", "role", &roles);
-    all.gauge("shard", "The number of its shard", shard.number().into());
-    all.gauge(
+    all.add_gauges("role", "1 for what this node is", "role", &roles);
+    all.add_gauge("shard", "The number of its shard", shard.number().into());
+    all.add_gauge(
         "serving",
         "1 if it is the writer and holds its lease",
         lease.confirm().is_ok().into(),
     );
     let help =
         "The time since a writer's last confirmed commit began, or since a standby's last answer";
-    all.gauge(
+    all.add_gauge(
         "store_silent_seconds",
         help,
-        lease.silent_for().unwrap_or_default().as_secs(),
+        lease.database_silence().unwrap_or_default().as_secs(),
     );
-    let calls = shard.calls();
-    all.total(
+    let calls = shard.statement_counts();
+    all.add_counter(
         "store_commits",
         "Confirmed commits, with the heartbeats",
         calls.commits.load(Ordering::Relaxed),
     );
-    all.total(
+    all.add_counter(
         "store_reads",
         "Reads that the cache could not answer",
         calls.reads.load(Ordering::Relaxed),
     );
-    all.total(
+    all.add_counter(
         "store_retries",
         "Statements that were sent again",
         calls.retries.load(Ordering::Relaxed),
@@ -169,7 +169,7 @@ fn of_node(api: &Api) -> Metrics {
         .members()
         .into_iter()
         .map(|member| (member.row.shard, member.is_up.into()));
-    all.shard_gauges(
+    all.add_shard_gauges(
         "shard_up",
         "1 if its writer has committed within five seconds",
         members,
@@ -178,13 +178,13 @@ fn of_node(api: &Api) -> Metrics {
 }
 
 async fn recent_counts(api: &Api) -> Reply<String> {
-    let last = api.kept::<CachedMetrics>();
+    let last = api.state::<CachedMetrics>();
     let mut last = last.0.lock().await;
     let began = Instant::now();
     let (until, text) = match last.take().filter(|(until, _)| began < *until) {
         Some(fresh) => fresh,
         None => {
-            let text = count(api).await?.text();
+            let text = count(api).await?.encode();
             (began + (began.elapsed() * REUSED_FOR).min(AGE_MAX), text)
         }
     };
@@ -198,7 +198,7 @@ async fn count(api: &Api) -> Reply<Metrics> {
     let age_s = |since: Option<Timestamp>| since.map_or(0, |since| now.since(since).as_secs());
 
     let status = api.output(command::Status {}).await?;
-    all.gauges(
+    all.add_gauges(
         "peers",
         "Relationships that run",
         "state",
@@ -206,35 +206,35 @@ async fn count(api: &Api) -> Reply<Metrics> {
     );
     let back = ("back", status.peers_back);
     let away = ("away", status.peers_away);
-    all.gauges(
+    all.add_gauges(
         "customers",
         "Customers who are back after a restore, and those who are not",
         "state",
         &[back, away],
     );
-    all.gauge(
+    all.add_gauge(
         "sessions",
         "Customers who are connected now",
         status.peers_online,
     );
     let grants = [("held", status.grants_held), ("given", status.grants_given)];
-    all.gauges("grants", "Loans and gifts that run", "direction", &grants);
+    all.add_gauges("grants", "Loans and gifts that run", "direction", &grants);
     let store = api
         .node()
         .engine
-        .store()
+        .store_state()
         .await
         .ok_or(NodeRefusal::Stopping {})?;
-    all.gauge("store_bytes", "The size of the store", store.size_bytes);
+    all.add_gauge("store_bytes", "The size of the store", store.size_bytes);
 
-    let purges = api.output(WaitingPurges).await?;
-    all.gauge(
+    let purges = api.output(ListPendingPurges).await?;
+    all.add_gauge(
         "purges_waiting",
         "People who wait to hear that their copies were dropped",
         purges.len() as u64,
     );
     let oldest = age_s(purges.iter().map(|(_, since)| *since).min());
-    all.gauge(
+    all.add_gauge(
         "purge_oldest_seconds",
         "How long the first of them has waited",
         oldest,
@@ -243,40 +243,40 @@ async fn count(api: &Api) -> Reply<Metrics> {
     let systems = api.output(ListSystems).await?;
     let others = Vec::from_iter(systems.iter().filter(|view| view.system.name != MIRROR));
     let behind = others.iter().map(|view| view.behind).max().unwrap_or(0);
-    all.gauge(
+    all.add_gauge(
         "systems_due",
         "People whom the slowest system has not confirmed",
         behind,
     );
     let oldest = age_s(others.iter().filter_map(|view| view.oldest).min());
-    all.gauge(
+    all.add_gauge(
         "systems_lag_seconds",
         "The age of the oldest change that a system has not confirmed",
         oldest,
     );
     if let Some(mirror) = mirror::status(api).await? {
         let is_up = mirror.fault.is_none() && mirror.state != allod_api::MirrorState::Unreviewed;
-        all.gauge(
+        all.add_gauge(
             "mirror_up",
             "0 if its database does not work, or if it waits for a review",
             is_up.into(),
         );
-        all.gauge(
+        all.add_gauge(
             "mirror_due",
             "People whom the mirror has not written",
             mirror.due,
         );
-        all.gauge(
+        all.add_gauge(
             "mirror_lag_seconds",
             "The age of the oldest change that it lacks",
             mirror.lag_s,
         );
     }
-    all.totals(
+    all.add_counters(
         "webhook_attempts",
         "Attempts to deliver a webhook",
         "outcome",
-        &api.kept::<Attempts>().counts(),
+        &api.state::<Attempts>().counts(),
     );
 
     let rights = api.step(open_rights).await?;
@@ -288,14 +288,14 @@ async fn count(api: &Api) -> Reply<Metrics> {
             )
         })
         .collect();
-    all.gauges(
+    all.add_gauges(
         "rights_open",
         "Requests that wait for an answer",
         "right",
         &open,
     );
     let overdue = rights.iter().filter(|(_, due)| *due < now).count();
-    all.gauge(
+    all.add_gauge(
         "rights_overdue",
         "Requests whose deadline has passed",
         overdue as u64,
@@ -311,7 +311,7 @@ async fn count(api: &Api) -> Reply<Metrics> {
                 .into(),
         )
     });
-    all.gauges(
+    all.add_gauges(
         "check_failing",
         "1 if this check of doctor and Today fails",
         "check",
@@ -322,7 +322,7 @@ async fn count(api: &Api) -> Reply<Metrics> {
         .flat_map(|check| &check.facts)
         .find(|(name, _)| *name == "at")
     {
-        all.gauge(
+        all.add_gauge(
             "backup_age_seconds",
             "The age of the last backup",
             age_s(Some(*at)),

@@ -8,18 +8,18 @@ use allod_api::{
 };
 use allod_app::server::{
     Api, Reply, bad_parameter,
-    input::{field_path, read_purpose, require_purpose},
-    internal,
+    input::{parse_field_path, parse_purpose, require_purpose},
+    internal_failure,
 };
 use allod_core::failure::NodeRefusal;
 use allod_formats::json;
 use allod_messages::Lang;
 use allod_protocol::{
-    operations::checks::ChecksWith,
+    operations::checks::ListChecks,
     operations::customer_list::Label,
     peer::petname::EVERYBODY,
-    sharing::{api_keys::Scope, calls::HasChanged},
-    step::command::{self, LoanView, PersonView, Usage},
+    sharing::{api_keys::Scope, idempotency::HasChanged},
+    step::command::{self, HeldGrantView, PersonView, Usage},
 };
 use axum::Extension;
 
@@ -33,11 +33,11 @@ async fn read(api: &Api, command: command::ReadPeople) -> Reply<PersonView> {
     api.output(command)
         .await?
         .pop()
-        .ok_or_else(|| internal("people"))
+        .ok_or_else(|| internal_failure("people"))
 }
 
-fn lent(loan: LoanView) -> impl Iterator<Item = LentRecordJson> {
-    let LoanView {
+fn lent(loan: HeldGrantView) -> impl Iterator<Item = LentRecordJson> {
+    let HeldGrantView {
         grant,
         purpose,
         as_of,
@@ -71,7 +71,7 @@ pub async fn read_person(
         (None, reason) => Usage::Counted {
             reason: reason.unwrap_or_default(),
         },
-        (Some(_), None) => Usage::Kept,
+        (Some(_), None) => Usage::Retained,
         (Some(_), Some(_)) => {
             return Err(bad_parameter(
                 "reason",
@@ -86,8 +86,8 @@ pub async fn read_person(
         id,
         customer,
         state,
-        loans,
-        is_cut,
+        grants: loans,
+        is_truncated: is_cut,
         is_paused,
         withheld,
         ..
@@ -104,9 +104,9 @@ pub async fn read_person(
     let reads_age = caller
         .key
         .scopes
-        .contains(&Scope::Read(read_purpose("AgeVerification")?));
+        .contains(&Scope::Read(parse_purpose("AgeVerification")?));
     let checked = if reads_age {
-        Some(convert_all(api.output(ChecksWith(id.long())).await?))
+        Some(convert_all(api.output(ListChecks(id.long())).await?))
     } else {
         None
     };
@@ -115,7 +115,7 @@ pub async fn read_person(
         purpose: loan.purpose.to_string(),
         paths: loan.selectors.iter().map(ToString::to_string).collect(),
     }));
-    let state = PersonState::of(state, is_paused);
+    let state = PersonState::new(state, is_paused);
 
     Ok(PersonJson {
         person: id.long(),
@@ -144,7 +144,11 @@ pub async fn passed(
         Some(_) => Usage::PassedAgain { to: request.to },
     };
 
-    let PersonView { loans, is_cut, .. } = read(
+    let PersonView {
+        grants: loans,
+        is_truncated: is_cut,
+        ..
+    } = read(
         &api,
         command::ReadPeople {
             people: vec![id],
@@ -196,7 +200,7 @@ pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<Given
     let paths = request
         .paths
         .iter()
-        .map(|path| field_path(path))
+        .map(|path| parse_field_path(path))
         .collect::<Result<_, _>>()?;
     let id = person(&api, request.person).await?;
     let ((), told) = api

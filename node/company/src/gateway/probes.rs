@@ -36,7 +36,7 @@ pub fn answer<B>(api: &Api, request: &Request<B>) -> Option<Response> {
 fn is_ready(api: &Api) -> bool {
     let node = api.node();
     if node.lease.is_standby() {
-        node.lease.awaits_database_for().is_none()
+        node.lease.database_outage().is_none()
             && api.shards().is_some_and(|shards| !shards.up().is_empty())
     } else {
         node.lease.confirm().is_ok() && node.gate.is_unlocked.load(Ordering::Relaxed)

@@ -3,13 +3,13 @@
 use allod_api::{GatewayListRights, GatewayPutPart, Items, OpenRightJson, WaitingForJson};
 use allod_app::{
     rights::parts,
-    server::{Api, Reply, page},
+    server::{Api, Reply, parse_page},
 };
 
 use super::caller::{Caller, person};
 
 pub async fn list_rights(api: Api, request: GatewayListRights) -> Reply<Items<OpenRightJson>> {
-    parts::list_open(&api, page(request.limit, request.after)?).await
+    parts::list_open(&api, parse_page(request.limit, request.after)?).await
 }
 
 pub async fn put_part(api: Api, caller: Caller, part: GatewayPutPart) -> Reply<WaitingForJson> {

@@ -2,7 +2,7 @@
 //! document.
 
 use allod_api::Route;
-use allod_app::server::{Api, ApiError, Routes, input::enforced, shown};
+use allod_app::server::{Api, ApiError, Routes, input::reject_unknown_parameters, path_excerpt};
 use allod_core::failure::NodeRefusal;
 use axum::{Router, http::Uri, middleware, routing::get};
 
@@ -83,7 +83,7 @@ pub fn router(api: Api) -> Router {
     }));
     let text = axum::body::Bytes::from(schema::of(&entries).to_string());
 
-    enforced(router, &entries)
+    reject_unknown_parameters(router, &entries)
         .route(
             DOCUMENT,
             get(move || async move { ([("content-type", "application/json")], text) }),
@@ -94,11 +94,17 @@ pub fn router(api: Api) -> Router {
 }
 
 async fn no_route(uri: Uri) -> ApiError {
-    NodeRefusal::GatewayNoRoute { path: shown(&uri) }.into()
+    NodeRefusal::GatewayNoRoute {
+        path: path_excerpt(&uri),
+    }
+    .into()
 }
 
 async fn no_method(uri: Uri) -> ApiError {
-    NodeRefusal::NoMethod { path: shown(&uri) }.into()
+    NodeRefusal::NoMethod {
+        path: path_excerpt(&uri),
+    }
+    .into()
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use allod_api::{
 };
 use allod_app::server::{
     ID_PATTERN, NAME_PATTERN,
-    document::{Entry, document},
+    openapi::{OperationEntry, build_document},
 };
 use allod_formats::invoice::{
     LINES_MAX, NAME_MAX_CHARS, NOTE_MAX_CHARS, NUMBER_MAX_CHARS, ORIGINAL_MAX_BYTES,
@@ -28,8 +28,8 @@ use allod_protocol::{
         refusal::Code,
     },
     peer::petname::EVERYBODY,
-    sharing::clauses::sets::READY,
-    step::command::{Delivery, Hindrance},
+    sharing::clauses::sets::PREDEFINED,
+    step::command::{Delivery, DeliveryObstacle},
 };
 use serde_json::{Value, json};
 use strum::IntoEnumIterator;
@@ -52,8 +52,8 @@ const REPEATING: &str = "A name for this call, such as a UUID. For 24 hours, rep
 const PERSON_PATTERN: &str = "c-[0-7][0-9a-hjkmnp-tv-z]{25}";
 
 /// The document of these operations.
-pub fn of(entries: &[Arc<Entry>]) -> Value {
-    let mut all = document(entries, "Allod's gateway", ABOUT, REFUSED);
+pub fn of(entries: &[Arc<OperationEntry>]) -> Value {
+    let mut all = build_document(entries, "Allod's gateway", ABOUT, REFUSED);
     all["components"]["securitySchemes"] = json!({ "key": { "type": "http", "scheme": "bearer" } });
     all["security"] = json!([{ "key": [] }]);
     all["components"]["schemas"]["OfferFile"] = offer_file();
@@ -162,7 +162,7 @@ fn states() -> Vec<Addition> {
         ("OwnOfferJson", "ended", enum_of::<OfferEnding>()),
         ("PairingJson", "stage", enum_of::<PairingState>()),
         ("ToldJson", "state", enum_of::<Delivery>()),
-        ("ToldJson", "because", enum_of::<Hindrance>()),
+        ("ToldJson", "because", enum_of::<DeliveryObstacle>()),
     ]
 }
 
@@ -231,7 +231,11 @@ fn offer_file() -> Value {
         // No other member is allowed.
         json!({ "type": "object", "required": needed, "properties": members, "additionalProperties": false })
     };
-    let list = |item: Value| json!({ "type": "array", "items": item, "maxItems": OFFER_ITEMS_MAX, "uniqueItems": true });
+    let list = |item: Value| {
+        json!({
+            "type": "array", "items": item, "maxItems": OFFER_ITEMS_MAX, "uniqueItems": true
+        })
+    };
     let word = |words: Vec<&str>| json!({ "type": "string", "enum": words });
     let text = |meaning: &str| json!({ "type": "string", "description": meaning });
     let amount = json!({
@@ -282,7 +286,7 @@ fn offer_file() -> Value {
         "asks": list(pattern(&format!("{NAME_PATTERN}/{ID_PATTERN}/{NAME_PATTERN}"))),
         "purpose": word(Purpose::all().collect()),
         "keeps": text("For how long `asks` are lent, such as 1y. Without it, 30 days."),
-        "terms": list(word(READY.map(|(code, _)| code).to_vec())),
+        "terms": list(word(PREDEFINED.map(|(code, _)| code).to_vec())),
     });
     object(&["name", "category", "areas", "price"], members)
 }

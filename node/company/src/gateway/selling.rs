@@ -5,10 +5,10 @@ use allod_api::{
     GatewayListIntents, GatewayListOffers, GatewayMakeQuote, GatewayPublishOffer, GatewayShowOffer,
     GatewayWithdrawOffer, IntentsJson, Items, ListIntents, OwnOfferJson,
 };
-use allod_app::server::{Api, Reply, page};
+use allod_app::server::{Api, Reply, parse_page};
 use allod_core::failure::Failure;
 use allod_protocol::{
-    model::market::{IntentId, OfferId},
+    model::market::{OfferId, WishId},
     sharing::api_keys::UseKey,
 };
 use tokio::time::Instant;
@@ -61,14 +61,19 @@ pub async fn make_quote(
     api: Api,
     GatewayMakeQuote { id, body: request }: GatewayMakeQuote,
 ) -> Reply<OwnOfferJson> {
-    IntentId::whole(&id).ok_or_else(|| no_such_case(&id, "intents"))?;
+    WishId::parse(&id).ok_or_else(|| no_such_case(&id, "intents"))?;
     offers::quote(&api, &id, request, Reader::Program)
         .await
         .map_err(nameless)
 }
 
 pub async fn list_offers(api: Api, request: GatewayListOffers) -> Reply<Items<OwnOfferJson>> {
-    offers::list(&api, page(request.limit, request.after)?, Reader::Program).await
+    offers::list(
+        &api,
+        parse_page(request.limit, request.after)?,
+        Reader::Program,
+    )
+    .await
 }
 
 pub async fn publish_offer(
@@ -82,7 +87,7 @@ pub async fn show_offer(
     api: Api,
     GatewayShowOffer { id }: GatewayShowOffer,
 ) -> Reply<OwnOfferJson> {
-    OfferId::whole(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
+    OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
     offers::show(&api, &id, Reader::Program).await
 }
 
@@ -90,7 +95,7 @@ pub async fn withdraw_offer(
     api: Api,
     GatewayWithdrawOffer { id }: GatewayWithdrawOffer,
 ) -> Reply<OwnOfferJson> {
-    OfferId::whole(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
+    OfferId::parse(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
     offers::withdraw(&api, id, Reader::Program)
         .await
         .map_err(nameless)

@@ -7,12 +7,12 @@ use std::sync::Arc;
 
 use allod_api::{GatewayMetrics, KeyJson, Operation};
 use allod_app::server::{Api, FromShard};
-use allod_core::{limits::GOODBYE, log_limiter::LogLimiter, system::reached};
+use allod_core::{limits::SHUTDOWN_TIMEOUT, log_limiter::LogLimiter, system::wait_for_flag};
 use allod_daemon::{
     HasNode,
     server::{
         socket,
-        socket::{ACCEPT_PAUSE, Pace},
+        socket::{ACCEPT_PAUSE, ClientLimits},
     },
 };
 use allod_protocol::model::refusal::{Code, Refusal};
@@ -47,7 +47,7 @@ struct Server {
     control: Router,
     keys: ApiKeyCheck,
     log: AccessLog,
-    pace: Pace,
+    pace: ClientLimits,
 }
 
 /// Answers calls and delivers webhooks until the node stops, then gives open calls a moment to
@@ -70,16 +70,16 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
         .map(|_| tokio::spawn(balancing::keep_counting(api.clone())));
     let webhooks = tokio::spawn(webhook::keep_delivering(
         Arc::clone(api.node()),
-        api.kept(),
-        api.kept(),
+        api.state(),
+        api.state(),
     ));
     let router = router::router(api.clone());
-    let pace = Pace {
+    let pace = ClientLimits {
         file_max_bytes: 0,
-        ..Pace::default()
+        ..ClientLimits::default()
     };
     let sweeping = tokio::spawn(keep_sweeping(api.clone()));
-    let log = AccessLog::new(router::routes(), api.kept());
+    let log = AccessLog::new(router::routes(), api.state());
 
     let server = Arc::new(Server {
         keys: ApiKeyCheck::new(api.clone()),
@@ -96,7 +96,7 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
     loop {
         tokio::select! {
             biased;
-            () = reached(server.api.stopping()) => break,
+            () = wait_for_flag(server.api.stopping()) => break,
             Some(_) = connections.join_next() => {}
             accepted = listener.accept() => match accepted {
                 Ok(accepted) => {
@@ -104,7 +104,7 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
                     connections.spawn(Arc::clone(&server).connection(accepted, slot));
                 }
                 Err(error) => {
-                    if let Some(times) = accept_errors.count() {
+                    if let Some(times) = accept_errors.record_occurrence() {
                         tracing::warn!(why = %error, times, "a caller of the gateway could not be let in");
                     }
                     tokio::time::sleep(ACCEPT_PAUSE).await;
@@ -118,7 +118,7 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
     reloading.abort();
     counting.inspect(JoinHandle::abort);
     drop(listener);
-    let _ = timeout(GOODBYE, async {
+    let _ = timeout(SHUTDOWN_TIMEOUT, async {
         while connections.join_next().await.is_some() {}
     })
     .await;
@@ -135,7 +135,7 @@ impl Server {
                     Some(response) => Either::Left(std::future::ready(closing(response))),
                     None => Either::Right(Arc::clone(&self).answer(request, Arc::clone(&own_slot))),
                 };
-                socket::converse(stream, pace, stopping, answer).await;
+                socket::serve_connection(stream, pace, stopping, answer).await;
             }
         };
 
@@ -203,7 +203,7 @@ impl Server {
         }
 
         let mut response = rewritten(
-            socket::answer(request, self.router.clone(), self.pace).await,
+            socket::handle_request(request, self.router.clone(), self.pace).await,
             &uri,
         );
         response

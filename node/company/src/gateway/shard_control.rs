@@ -4,9 +4,9 @@
 //! The server has checked their credential. No key opens these paths.
 
 use allod_api::{ListKeys, ListSystems, Operation, ShowMirror};
-use allod_app::server::{ApiError, shown};
+use allod_app::server::{ApiError, path_excerpt};
 use allod_core::failure::NodeRefusal;
-use allod_daemon::server::{socket, socket::Pace};
+use allod_daemon::server::{socket, socket::ClientLimits};
 use axum::{
     Router,
     http::{Method, Request, Uri},
@@ -73,15 +73,19 @@ const COUNTED: [&str; 3] = [
 ];
 
 /// Answers a call whose path begins with [`CONTROL`].
-pub async fn answer(mut request: Request<Incoming>, control: Router, pace: Pace) -> Response {
+pub async fn answer(
+    mut request: Request<Incoming>,
+    control: Router,
+    pace: ClientLimits,
+) -> Response {
     let Some(uri) = opened(request.method(), request.uri()) else {
         return ApiError::from(NodeRefusal::GatewayNoRoute {
-            path: shown(request.uri()),
+            path: path_excerpt(request.uri()),
         })
         .into_response();
     };
     *request.uri_mut() = uri;
-    socket::answer(request, control, pace).await
+    socket::handle_request(request, control, pace).await
 }
 
 /// The address as the control socket has it, if it is open.

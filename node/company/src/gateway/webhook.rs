@@ -23,10 +23,10 @@ use allod_core::{
     system::locked,
 };
 use allod_daemon::Node;
-use allod_formats::time_text::{known_time, now};
+use allod_formats::time_text::{format_sortable, now};
 use allod_protocol::sharing::{
     feed::Cursor,
-    systems::{Bell, Bells, EndWebhook, Webhook, WishBells},
+    systems::{EndWebhook, ListDueWebhooks, ListWishWebhooks, Webhook, WebhookTarget},
 };
 use data_encoding::{BASE64, HEXLOWER};
 use rand_core::Rng;
@@ -192,7 +192,7 @@ impl Delivery {
 
 /// Notifies the systems of a node. It never returns.
 pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: Arc<Changed>) {
-    let mut feed = node.event_buffer.changes.feed();
+    let mut feed = node.event_buffer.changes.subscribe_feed();
     let mut under_way = JoinSet::new();
     let reach = if node.settings.gateway.private_webhooks {
         Reach::Any
@@ -204,7 +204,7 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
     // webhook.
     let mut all = BTreeMap::<([u8; 32], &str), Delivery>::new();
     let mut last_wish = 0;
-    let mut shared = node.event_buffer.changes.shared();
+    let mut shared = node.event_buffer.changes.subscribe_shared_items();
     loop {
         feed.mark_unchanged();
         let mut wake = Instant::now() + RETRY_MAX;
@@ -250,9 +250,9 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
 
         tokio::select! {
             Ok(()) = feed.changed() => sleep(POLLS_APART).await,
-            (number, _) = node.event_buffer.next_of("intent", last_wish) => {
+            (number, _) = node.event_buffer.wait_for("intent", last_wish) => {
                 sleep(POLLS_APART).await;
-                last_wish = node.event_buffer.newest().max(number);
+                last_wish = node.event_buffer.newest_number().max(number);
             }
             () = sleep_until(wake) => {}
             () = changed.0.notified() => {}
@@ -284,12 +284,12 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>, changed: 
 }
 
 /// The webhooks that have news, whether or not they were notified of it already.
-async fn due(node: &Node, last_wish: u64) -> Result<Vec<(Bell, News)>, Failure> {
-    let (end, behind) = node.engine.output(Bells).await?;
+async fn due(node: &Node, last_wish: u64) -> Result<Vec<(WebhookTarget, News)>, Failure> {
+    let (end, behind) = node.engine.output(ListDueWebhooks).await?;
     let selling = if last_wish == 0 {
         Vec::new()
     } else {
-        node.engine.output(WishBells).await?
+        node.engine.output(ListWishWebhooks).await?
     };
     let behind = behind.into_iter().map(|bell| (bell, News::Feed(end)));
     Ok(behind
@@ -306,7 +306,7 @@ fn is_ahead(at: Instant) -> bool {
 }
 
 fn new_notification(news: News) -> (String, String) {
-    let body = json!({ "type": news.kind(), "timestamp": known_time(now()), "data": {} });
+    let body = json!({ "type": news.kind(), "timestamp": format_sortable(now()), "data": {} });
     (
         format!("msg_{}", HEXLOWER.encode(&random::<16>())),
         body.to_string(),
@@ -316,7 +316,7 @@ fn new_notification(news: News) -> (String, String) {
 /// Sends a notification once. Returns the outcome, the status or 0, and the pause that the system
 /// asked for.
 async fn attempt(
-    bell: Bell,
+    bell: WebhookTarget,
     (id, body): (String, String),
     reach: Reach,
 ) -> (AttemptOutcome, u16, Duration) {
@@ -333,7 +333,7 @@ async fn attempt(
 }
 
 fn post(
-    bell: &Bell,
+    bell: &WebhookTarget,
     id: &str,
     body: &str,
     reach: Reach,
@@ -351,7 +351,7 @@ fn post(
         .collect::<Option<Vec<_>>>()?
         .join(" ");
     let proxy = allod_core::computer::web::SystemProxy::Ignore;
-    let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, proxy)
+    let request = allod_core::computer::web::build_agent(ANSWER_WITHIN, reach, proxy)
         .post(&bell.webhook.url)
         .config();
 

@@ -12,7 +12,7 @@ use std::{sync::Arc, time::Duration};
 
 use allod_daemon::Node;
 use allod_protocol::sharing::mirror::DatabaseUrl;
-use allod_store::postgres::{Connection, Fault, Shard, Target, Warnings};
+use allod_store::postgres::{Connection, DatabaseTarget, Fault, Shard, Warnings};
 use itertools::Itertools;
 use tokio::time::timeout;
 use tokio_postgres::{
@@ -101,7 +101,11 @@ pub(super) struct Database {
 
 impl Database {
     /// Connects on behalf of the node with this name.
-    pub(super) async fn connect(target: &Target, name: &str, node: &Node) -> Result<Self, Fault> {
+    pub(super) async fn connect(
+        target: &DatabaseTarget,
+        name: &str,
+        node: &Node,
+    ) -> Result<Self, Fault> {
         Ok(Self {
             connection: Connection::open(target).await?,
             node: name.to_owned(),
@@ -116,7 +120,7 @@ impl Database {
 
     /// Returns once the server hangs, if the URL names others.
     pub(super) fn hung(&self) -> impl Future<Output = ()> + use<> {
-        self.connection.hung()
+        self.connection.wait_until_hung()
     }
 
     /// Creates the schema and runs every kind of statement, and then takes all of that back.
@@ -313,7 +317,7 @@ impl Tx<'_> {
             return self.rollback().await.and(Err(Fault::Fenced));
         }
         answer(self.inner.commit()).await?;
-        self.warnings.confirm_none()
+        self.warnings.require_none()
     }
 
     async fn rollback(self) -> Result<(), Fault> {
@@ -445,7 +449,7 @@ impl Tx<'_> {
 
 /// Whether two URLs name one database.
 pub(super) fn is_same(one: &DatabaseUrl, other: &DatabaseUrl) -> bool {
-    matches!((Target::parse(one), Target::parse(other)), (Ok(one), Ok(other)) if one.is_same(&other))
+    matches!((DatabaseTarget::parse(one), DatabaseTarget::parse(other)), (Ok(one), Ok(other)) if one.is_same(&other))
 }
 
 /// Empties a database that the mirror leaves. Returns whether copies may be left in it.
@@ -456,7 +460,7 @@ pub(super) async fn leave(
     are_gone: bool,
 ) -> Result<bool, Fault> {
     let emptying = async {
-        let target = Target::parse(url).map_err(|_| Fault::Lost)?;
+        let target = DatabaseTarget::parse(url).map_err(|_| Fault::Lost)?;
         Database::connect(&target, name, node).await?.empty().await
     };
     match emptying.await {

@@ -10,7 +10,7 @@ use allod_core::failure::Failure;
 use allod_daemon::Node;
 use allod_protocol::{
     model::{codec::Coded, id::RelationshipId},
-    sharing::feed::{Cursor, ListMoved},
+    sharing::feed::{Cursor, ListChanged},
     step::command::{PersonView, ReadPeople, Usage},
 };
 
@@ -90,7 +90,7 @@ impl<'a> Reader<'a> {
             let (more, cursor) = self
                 .node
                 .engine
-                .output(ListMoved {
+                .output(ListChanged {
                     after,
                     limit: LISTED_AT_ONCE,
                 })
@@ -120,7 +120,7 @@ pub(super) async fn read(
         .output(ReadPeople {
             people,
             purposes: None,
-            usage: Usage::Kept,
+            usage: Usage::Retained,
         })
         .await
 }
@@ -128,11 +128,11 @@ pub(super) async fn read(
 /// Roughly what a person's rows weigh.
 fn size_bytes(person: &PersonView) -> usize {
     const ROW_BYTES: usize = 128;
-    let loans = || person.loans.iter().chain(&person.withheld);
+    let loans = || person.grants.iter().chain(&person.withheld);
     let records = || loans().flat_map(|loan| &loan.records);
     let fields = records().flat_map(|(_, fields)| fields);
     let fields_bytes: usize = fields
-        .map(|(name, value)| name.as_str().len() + value.encoded_bytes())
+        .map(|(name, value)| name.as_str().len() + value.encoded_len())
         .sum();
     (loans().count() + records().count()) * ROW_BYTES + fields_bytes
 }

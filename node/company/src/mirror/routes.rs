@@ -8,7 +8,7 @@ use allod_api::{
 };
 use allod_app::{
     server::{Api, Reply, Routes},
-    shards::Others,
+    shards::OtherShards,
 };
 use allod_core::doctor::Check;
 use allod_protocol::{
@@ -34,34 +34,34 @@ pub async fn examine(api: &Api) -> Option<Check> {
 
     let status = super::check(api).await.ok()??;
     Some(match status.fault {
-        Some(fault) => Check::bad("mirror", "mirror-down")
-            .text("fault", fault)
-            .text("sqlstate", status.sqlstate.unwrap_or_default()),
+        Some(fault) => Check::problem("mirror", "mirror-down")
+            .with_text("fault", fault)
+            .with_text("sqlstate", status.sqlstate.unwrap_or_default()),
         _ if status.state == MirrorState::Unreviewed => {
-            Check::bad("mirror", "mirror-state-unreviewed")
+            Check::problem("mirror", "mirror-state-unreviewed")
         }
         _ if status.locked > 0 => {
-            Check::bad("mirror", "mirror-locked").number("count", status.locked)
+            Check::problem("mirror", "mirror-locked").with_number("count", status.locked)
         }
-        _ => Check::ok("mirror", "mirror-answers"),
+        _ => Check::passed("mirror", "mirror-answers"),
     })
 }
 
-async fn checked(api: &Api, others: &Others) -> Reply<MirrorJson> {
+async fn checked(api: &Api, others: &OtherShards) -> Reply<MirrorJson> {
     let ours = super::check(api).await?.ok_or(Refusal::NoMirror {})?;
-    let theirs = others.get(|_| Some(ShowMirror::new())).await;
+    let theirs = others.call_each(|_| Some(ShowMirror::new())).await;
     Ok(theirs
         .into_iter()
         .map(|(_, part)| part)
-        .fold(ours, MirrorJson::and))
+        .fold(ours, MirrorJson::merge))
 }
 
 /// Gives the other shards some seconds to leave the mirror, and returns those that are not known to
 /// have.
-async fn still_leaving(others: &Others) -> Vec<u8> {
+async fn still_leaving(others: &OtherShards) -> Vec<u8> {
     let mut leaving = Vec::new();
     for _ in 0..LEAVING_LOOKS {
-        let listed = others.get(|_| Some(ListSystems::new())).await;
+        let listed = others.call_each(|_| Some(ListSystems::new())).await;
         let has_it =
             |systems: &Items<SystemJson>| systems.items.iter().any(|one| one.system == MIRROR);
         leaving = listed
@@ -83,15 +83,15 @@ async fn still_leaving(others: &Others) -> Vec<u8> {
         .collect()
 }
 
-async fn show_mirror(api: Api, others: Others, _: ShowMirror) -> Reply<MirrorJson> {
+async fn show_mirror(api: Api, others: OtherShards, _: ShowMirror) -> Reply<MirrorJson> {
     checked(&api, &others).await
 }
 
-async fn set_mirror(api: Api, others: Others, request: SetMirror) -> Reply<MirrorJson> {
+async fn set_mirror(api: Api, others: OtherShards, request: SetMirror) -> Reply<MirrorJson> {
     let url = DatabaseUrl(request.url);
     let are_gone = request.copies_are_gone;
     let left = api
-        .to_its_end(|api| async move { super::set(&api, url, are_gone).await })
+        .run_to_completion(|api| async move { super::set(&api, url, are_gone).await })
         .await?;
     Ok(MirrorJson {
         left_copies: left.then_some(true),
@@ -101,11 +101,11 @@ async fn set_mirror(api: Api, others: Others, request: SetMirror) -> Reply<Mirro
 
 async fn remove_mirror(
     api: Api,
-    others: Others,
+    others: OtherShards,
     request: RemoveMirror,
 ) -> Reply<MirrorRemovedJson> {
     let left_copies = api
-        .to_its_end(|api| async move { super::remove(&api, request.copies_are_gone).await })
+        .run_to_completion(|api| async move { super::remove(&api, request.copies_are_gone).await })
         .await?;
     Ok(MirrorRemovedJson {
         removed: true,

@@ -74,7 +74,7 @@ impl From<PersonView> for Person {
         let loans = if view.is_paused {
             view.withheld
         } else {
-            view.loans
+            view.grants
         };
         let loans = loans.into_iter().map(|loan| {
             let records = loan.records.into_iter().map(|(path, fields)| {
@@ -102,7 +102,7 @@ impl From<PersonView> for Person {
         Self {
             id: view.id,
             customer: view.customer.map(text),
-            is_cut: view.is_cut,
+            is_cut: view.is_truncated,
             loans: loans.collect(),
         }
     }

@@ -6,7 +6,8 @@
 use allod_protocol::model::{purpose::Purpose, schema::Schema, value::Type};
 use itertools::Itertools;
 
-const WARNING: &str = "Lent, not owned: each row for its purpose only, until it ends or is taken back. Read it, do not copy it.";
+const WARNING: &str = "Lent, not owned: each row for its purpose only, until it ends or is \
+    taken back. Read it, do not copy it.";
 
 const TABLES: [(&str, &str); 5] = [
     ("writer", "CREATE TABLE allod.writer (node text PRIMARY KEY, position bigint NOT NULL, at timestamptz NOT NULL)"),
@@ -44,7 +45,7 @@ pub(super) fn parts() -> Vec<(String, String)> {
         Vec::from(TABLES.map(|(name, statement)| (name.to_owned(), statement.to_owned())));
     parts.extend([view("readable", "", READABLE), view("paused", "", PAUSED)]);
     let is_newest = |schema: &&Schema| {
-        Schema::of(&schema.kind).is_some_and(|one| one.version == schema.version)
+        Schema::for_kind(&schema.kind).is_some_and(|one| one.version == schema.version)
     };
     for schema in Schema::all().iter().filter(is_newest) {
         let mut columns = schema.fields.iter().map(|field| {
@@ -66,7 +67,7 @@ pub(super) fn parts() -> Vec<(String, String)> {
 
     // These are for roles that may see one purpose. Without the barrier, their own conditions could
     // see other rows.
-    for (term, word) in Purpose::words() {
+    for (term, word) in Purpose::terms_with_short_words() {
         let query = format!("SELECT * FROM allod.contact WHERE purpose = '{term}'");
         parts.push(view(
             &format!("contact_{word}"),

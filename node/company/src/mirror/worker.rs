@@ -20,18 +20,19 @@ use std::{
     time::Duration,
 };
 
-use allod_core::{failure::Failure, log_limiter::LogLimiter, system::until_reached};
+use allod_core::{failure::Failure, log_limiter::LogLimiter, system::run_until_flag};
 use allod_daemon::Node;
 use allod_protocol::{
     model::{id::RelationshipId, refusal::Code},
     sharing::{
         mirror::{
-            FollowSetting, MirrorView, Mirrored, Progress, ReadMirror, RefillMirror, Unlisted,
+            ConfirmMirrored, FilterUnlisted, FollowSetting, MirrorView, Progress, ReadMirror,
+            RefillMirror,
         },
         systems::EXCEPTIONS_MAX,
     },
 };
-use allod_store::postgres::{Fault, Target};
+use allod_store::postgres::{DatabaseTarget, Fault};
 use futures::FutureExt;
 use tokio::{
     sync::{Notify, watch},
@@ -109,7 +110,7 @@ impl From<Fault> for Stop {
 /// another shard.
 pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
     let following = async {
-        let mut feed = node.event_buffer.changes.feed();
+        let mut feed = node.event_buffer.changes.subscribe_feed();
         let mut pause = RETRY;
         loop {
             feed.mark_unchanged();
@@ -142,7 +143,7 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
                     let before = health.fault.send_replace(Some(fault.clone()));
                     if before.as_ref() != Some(&fault) {
                         tracing::warn!(
-                            fault = fault.word(),
+                            fault = fault.kind(),
                             sqlstate = fault.sqlstate(),
                             "the mirror is down"
                         );
@@ -161,7 +162,7 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
             }
         }
     };
-    until_reached(node.stopping(), following).await;
+    run_until_flag(node.stopping(), following).await;
 }
 
 /// Follows the feed of a shard, until another shard changes the setting.
@@ -170,7 +171,7 @@ async fn follow_company(
     health: &Health,
     feed: watch::Receiver<()>,
 ) -> Result<(), Stop> {
-    let mut shared = node.event_buffer.changes.shared();
+    let mut shared = node.event_buffer.changes.subscribe_shared_items();
     // Until then neither the URL nor this shard's name in the database is certain.
     while node.shard.as_ref().is_some_and(|shard| !shard.is_current()) {
         sleep(ROUND).await;
@@ -209,7 +210,7 @@ async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
             return Ok(mirror);
         };
         if !next.url.as_ref().is_some_and(|new| is_same(old, new)) {
-            leave(old, &mirror.node, node, next.are_gone).await?;
+            leave(old, &mirror.node, node, next.old_copies_are_gone).await?;
         }
 
         node.engine.run(FollowSetting(next.at)).await?;
@@ -289,7 +290,7 @@ impl<'a> Writer<'a> {
         }
 
         let mut database = Database::connect(
-            &Target::parse(url).map_err(|_| Fault::Lost)?,
+            &DatabaseTarget::parse(url).map_err(|_| Fault::Lost)?,
             &mirror.node,
             node,
         )
@@ -381,13 +382,13 @@ impl<'a> Writer<'a> {
             let mut found = self.database.people_after(&after, SWEPT_AT_ONCE).await?;
             let ids = found
                 .iter()
-                .filter_map(|text| <[u8; 16]>::try_from(RelationshipId::beginning(text)?).ok());
+                .filter_map(|text| <[u8; 16]>::try_from(RelationshipId::parse_prefix(text)?).ok());
             let ids = Vec::from_iter(ids.map(RelationshipId::from_bytes));
             let Some(last) = found.pop() else {
                 return Ok(());
             };
 
-            let unlisted = self.node.engine.output(Unlisted(ids)).await?;
+            let unlisted = self.node.engine.output(FilterUnlisted(ids)).await?;
             if !unlisted.is_empty() {
                 self.put(&Vec::from_iter(unlisted.into_iter().map(Person::absent)))
                     .await?;
@@ -430,7 +431,7 @@ impl<'a> Writer<'a> {
         let except = self.except.iter().copied().collect();
         self.node
             .engine
-            .run(Mirrored {
+            .run(ConfirmMirrored {
                 progress: self.progress,
                 except,
             })
@@ -466,7 +467,7 @@ impl<'a> Writer<'a> {
             match self.commit(slice::from_ref(&less)).await? {
                 Written::Refused(again) => fault = again,
                 Written::Committed => {
-                    if let Some(times) = self.cuts.count() {
+                    if let Some(times) = self.cuts.record_occurrence() {
                         tracing::warn!(
                             times,
                             sqlstate = fault.sqlstate(),

@@ -1,7 +1,7 @@
 //! The background task that reads boards, posts offers and takes choices at a company's markets.
 
 use allod_app::{markets, server::Api};
-use allod_core::system::reached;
+use allod_core::system::wait_for_flag;
 use futures::future::join_all;
 
 use super::{choices, intents};
@@ -14,28 +14,28 @@ pub async fn keep_selling(api: Api) {
         return;
     }
 
-    let mut changes = markets::ours::changes(&api);
+    let mut changes = markets::own_markets::changes(&api);
     loop {
         changes.mark_unchanged();
         tokio::select! {
             () = work(&api) => {}
             _ = changes.changed() => {}
-            () = reached(api.stopping()) => return,
+            () = wait_for_flag(api.stopping()) => return,
         }
     }
 }
 
 async fn work(api: &Api) {
-    api.kept::<outbox::Outbox>().forget();
-    let Ok(mut ours) = markets::ours::clients(api).await else {
+    api.state::<outbox::Outbox>().forget();
+    let Ok(mut ours) = markets::own_markets::clients(api).await else {
         intents::forget(api).await;
-        api.kept::<board_sync::BoardSync>().follow(&[]);
+        api.state::<board_sync::BoardSync>().follow(&[]);
         // An unlock ends this pause. It passes by itself only if the engine was busy.
         return tokio::time::sleep(outbox::LOOK_EVERY).await;
     };
 
     ours.retain(|(market, _)| !market.sells.is_empty());
-    api.kept::<board_sync::BoardSync>().follow(&ours);
+    api.state::<board_sync::BoardSync>().follow(&ours);
     let at_markets = ours.iter().map(|(_, client)| async {
         tokio::join!(
             board_sync::keep_following(api, client),

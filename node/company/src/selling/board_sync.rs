@@ -7,14 +7,14 @@ use std::{
 };
 
 use allod_app::{
-    markets::{self, ours::WAIT_MAX},
+    markets::{self, own_markets::WAIT_MAX},
     server::Api,
 };
-use allod_core::{failure::Failure, market::client::Client, system::locked};
+use allod_core::{failure::Failure, market::client::MarketClient, system::locked};
 use allod_formats::time_text::now;
 use allod_protocol::{
     exchanges::offers::SELLING_SHARD,
-    model::market::{Board, Category, IntentId, MarketUrl},
+    model::market::{Board, Category, MarketUrl, WishId},
     peer::markets::Market,
     step::command::WatchEvent,
     wire::post::Wish,
@@ -78,7 +78,7 @@ impl BoardSync {
     }
 
     /// Follows these markets from now on, and forgets what all others listed.
-    pub fn follow(&self, ours: &[(Market, Client)]) {
+    pub fn follow(&self, ours: &[(Market, MarketClient)]) {
         let selling = Vec::from_iter(
             ours.iter()
                 .map(|(market, _)| market.clone())
@@ -107,7 +107,7 @@ impl BoardSync {
 
     /// Whether a wish has left the boards of its category. That is known only while all of them are
     /// read to their end.
-    pub fn has_lost(&self, wish: IntentId, category: Category) -> bool {
+    pub fn has_lost(&self, wish: WishId, category: Category) -> bool {
         let markets = Vec::from_iter(locked(&self.readings).keys().cloned());
         let is_current = self.behind().is_empty();
         let boards = self.boards();
@@ -119,7 +119,7 @@ impl BoardSync {
     }
 
     /// Reads what is new at one market. Returns whether all of it was read.
-    async fn look(&self, api: &Api, client: &Client) -> bool {
+    async fn look(&self, api: &Api, client: &MarketClient) -> bool {
         let Some(reading) = locked(&self.readings).get(client.url()).cloned() else {
             return true;
         };
@@ -146,12 +146,12 @@ impl BoardSync {
     async fn read_page(
         &self,
         api: &Api,
-        client: &Client,
+        client: &MarketClient,
         board: &Board,
         allowance: &mut PageRateLimit,
     ) -> Option<bool> {
         let after = self.boards().cursor(client.url(), board)?;
-        let page = client.board(board, Some(&after)).await.ok()?;
+        let page = client.read_board(board, Some(&after)).await.ok()?;
         if page.more {
             allowance.spend(Instant::now());
         }
@@ -161,7 +161,7 @@ impl BoardSync {
             .take((client.url(), board), &after, &page, now())
             .ok()?;
         if !new.is_empty() {
-            let event = |id: IntentId| WatchEvent {
+            let event = |id: WishId| WatchEvent {
                 id: Some(id.long()),
                 ..WatchEvent::new(EVENT, now())
             };
@@ -179,15 +179,15 @@ impl MarketSync {
 }
 
 /// Follows the boards of one market. It never returns.
-pub async fn keep_following(api: &Api, client: &Client) {
-    let following = api.kept::<BoardSync>();
+pub async fn keep_following(api: &Api, client: &MarketClient) {
+    let following = api.state::<BoardSync>();
     let mut round = None;
     loop {
         following.boards().expire(now());
         let is_current = following.look(api, client).await;
         if round.is_none() || !is_current {
             round = client
-                .about()
+                .fetch_info()
                 .await
                 .ok()
                 .map(|about| Duration::from_secs(about.round_s));
@@ -207,8 +207,8 @@ pub async fn ask(api: &Api) -> Result<(), Failure> {
         return Ok(());
     }
 
-    let following = api.kept::<BoardSync>();
-    let ours = markets::ours::clients(api).await?;
+    let following = api.state::<BoardSync>();
+    let ours = markets::own_markets::clients(api).await?;
     following.follow(&ours);
     following.boards().expire(now());
     let looks = ours.iter().map(|(_, client)| async {
@@ -226,8 +226,8 @@ pub async fn ask(api: &Api) -> Result<(), Failure> {
 
 /// A wish with its key, which is read again if the cache no longer has that. `None` if no market
 /// lists it now.
-pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
-    let known = api.kept::<BoardSync>().boards().whole(id);
+pub async fn whole(api: &Api, id: WishId) -> Result<Option<Wish>, Failure> {
+    let known = api.state::<BoardSync>().boards().whole(id);
     let (board, pages) = match known {
         None => return Ok(None),
         Some(Whole::Here(wish)) => return Ok(Some(wish)),
@@ -235,9 +235,9 @@ pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
     };
     let mut failure = None;
     for (market, after) in pages {
-        match markets::ours::client(api, &market)
+        match markets::own_markets::client(api, &market)
             .await?
-            .board(&board, Some(&after))
+            .read_board(&board, Some(&after))
             .await
         {
             Ok(page) => {
@@ -245,7 +245,7 @@ pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
                     return Ok(Some(wish));
                 }
             }
-            Err(error) => failure = Some(error.at(&market)),
+            Err(error) => failure = Some(error.to_failure(&market)),
         }
     }
     failure.map_or(Ok(None), Err)
@@ -263,7 +263,7 @@ mod tests {
 
     #[test]
     fn a_wish_is_not_called_closed_before_its_boards_are_read() {
-        assert!(!BoardSync::default().has_lost(IntentId::from_bytes([1; 16]), Category::Energy));
+        assert!(!BoardSync::default().has_lost(WishId::from_bytes([1; 16]), Category::Energy));
     }
 
     #[test]

@@ -14,7 +14,7 @@ use allod_core::market::json::{BoardPage, PAGE_MAX, is_cursor};
 use allod_protocol::{
     model::{
         limits::WISH_LIFETIME_MAX,
-        market::{Area, Board, BoardKind, IntentId, MarketUrl},
+        market::{Area, Board, BoardKind, MarketUrl, WishId},
         time::Timestamp,
     },
     peer::markets::Market,
@@ -60,14 +60,14 @@ struct Listed {
 #[derive(Default)]
 struct Merged {
     wishes: BTreeMap<u64, BoardWish>,
-    numbers: BTreeMap<IntentId, u64>,
+    numbers: BTreeMap<WishId, u64>,
     keys: BTreeMap<u64, Inbox>,
     last: u64,
 }
 
 /// One wish on a board.
 pub struct BoardWish {
-    pub id: IntentId,
+    pub id: WishId,
     pub need: Need,
     /// How many markets list it.
     listed_by: u8,
@@ -114,7 +114,7 @@ impl Boards {
                 for board in market
                     .areas
                     .iter()
-                    .map(|area| Board::of(BoardKind::Wishes, *category, area))
+                    .map(|area| Board::new(BoardKind::Wishes, *category, area))
                 {
                     let known = same.as_mut().and_then(|known| known.boards.remove(&board));
                     followed
@@ -142,7 +142,7 @@ impl Boards {
         after: &str,
         page: &BoardPage,
         now: Timestamp,
-    ) -> Result<Vec<IntentId>, BadPage> {
+    ) -> Result<Vec<WishId>, BadPage> {
         if page.items.len() > PAGE_MAX || !is_cursor(&page.next) || page.more && page.next == after
         {
             return Err(BadPage);
@@ -178,8 +178,7 @@ impl Boards {
                 .decode(gone.as_bytes())
                 .ok()
                 .and_then(|bytes| bytes.try_into().ok());
-            if let Some(&number) =
-                id.and_then(|id| self.heard.numbers.get(&IntentId::from_bytes(id)))
+            if let Some(&number) = id.and_then(|id| self.heard.numbers.get(&WishId::from_bytes(id)))
             {
                 listed.remove(&mut self.heard, number);
             }
@@ -245,10 +244,10 @@ impl Boards {
 
     /// The wishes whose id begins like this.
     pub fn named(&self, beginning: &str) -> impl Iterator<Item = &BoardWish> {
-        let bytes = IntentId::beginning(beginning);
+        let bytes = WishId::parse_prefix(beginning);
         let first =
             std::array::from_fn(|index| bytes.iter().flatten().nth(index).copied().unwrap_or(0));
-        let near = self.heard.numbers.range(IntentId::from_bytes(first)..);
+        let near = self.heard.numbers.range(WishId::from_bytes(first)..);
         near.take_while(move |(id, _)| {
             bytes
                 .as_ref()
@@ -259,7 +258,7 @@ impl Boards {
     }
 
     /// The whole wish, or where to read it again.
-    pub fn whole(&self, id: IntentId) -> Option<Whole> {
+    pub fn whole(&self, id: WishId) -> Option<Whole> {
         let number = self.heard.numbers.get(&id)?;
         let need = self.heard.wishes.get(number)?.need.clone();
         if let Some(inbox) = self.heard.keys.get(number) {
@@ -269,7 +268,7 @@ impl Boards {
             }));
         }
 
-        let board = Board::of(BoardKind::Wishes, need.category, &need.area);
+        let board = Board::new(BoardKind::Wishes, need.category, &need.area);
         let pages = self.markets.iter().filter_map(|(url, followed)| {
             Some((
                 url.clone(),
@@ -313,7 +312,7 @@ impl Followed {
 
 impl Listed {
     /// Returns whether no market has listed this wish so far.
-    fn add(&mut self, merged: &mut Merged, id: IntentId, wish: Wish) -> bool {
+    fn add(&mut self, merged: &mut Merged, id: WishId, wish: Wish) -> bool {
         let Wish { need, inbox } = wish;
         let is_new = !merged.numbers.contains_key(&id);
         merged.last += u64::from(is_new);
@@ -370,10 +369,10 @@ impl BoardWish {
 }
 
 /// The valid wishes of a page, each under the id of its own bytes.
-pub fn wishes_of(page: &BoardPage) -> impl Iterator<Item = (IntentId, Wish)> {
+pub fn wishes_of(page: &BoardPage) -> impl Iterator<Item = (WishId, Wish)> {
     page.items.iter().filter_map(|item| {
-        let bytes = item.bytes()?;
-        let Ok(Post::Wish(wish)) = Post::read(&bytes) else {
+        let bytes = item.decode_body()?;
+        let Ok(Post::Wish(wish)) = Post::decode(&bytes) else {
             return None;
         };
         Some((Post::id(&bytes).into(), wish))

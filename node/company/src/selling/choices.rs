@@ -7,13 +7,13 @@ use std::{collections::VecDeque, time::Duration};
 
 use allod_app::server::Api;
 use allod_core::market::{
-    client::Client,
+    client::MarketClient,
     json::{WAIT_MAX_S, is_cursor},
 };
 use allod_protocol::{
-    exchanges::offers::ChoiceBoxes,
+    exchanges::offers::ListChoiceBoxes,
     model::{limits::CHOICE_BYTES, market::BoxSecret},
-    step::command::{ChoiceIs, TakeChoice},
+    step::command::{ChoiceStatus, TakeChoice},
 };
 use tokio::{
     sync::mpsc,
@@ -44,11 +44,11 @@ struct Waiting {
 }
 
 /// Takes the choices at one market. It never returns.
-pub async fn keep_taking(api: &Api, client: &Client) {
+pub async fn keep_taking(api: &Api, client: &MarketClient) {
     let secret = own_box(api, client).await;
     let (found, arrivals) = mpsc::channel(1);
     let reading = async {
-        let outbox = api.kept::<Outbox>();
+        let outbox = api.state::<Outbox>();
         let mut pause = RETRY_FIRST;
         let mut renews = false;
         let mut after = None;
@@ -71,10 +71,10 @@ pub async fn keep_taking(api: &Api, client: &Client) {
 }
 
 /// Waits until we have a box at this market, which is from our first signed offer on.
-async fn own_box(api: &Api, client: &Client) -> BoxSecret {
-    let mut signed = api.kept::<Outbox>().signed.subscribe();
+async fn own_box(api: &Api, client: &MarketClient) -> BoxSecret {
+    let mut signed = api.state::<Outbox>().signed.subscribe();
     loop {
-        let boxes = api.output(ChoiceBoxes).await.unwrap_or_default();
+        let boxes = api.output(ListChoiceBoxes).await.unwrap_or_default();
         if let Some((_, secret)) = boxes
             .into_iter()
             .find(|(market, _)| market.url == *client.url())
@@ -87,7 +87,7 @@ async fn own_box(api: &Api, client: &Client) -> BoxSecret {
 
 /// Passes on what arrives, until the market fails, has lost the box, or it is time to renew that.
 async fn read(
-    client: &Client,
+    client: &MarketClient,
     secret: &BoxSecret,
     after: &mut Option<String>,
     found: &mpsc::Sender<Vec<u8>>,
@@ -96,7 +96,7 @@ async fn read(
     while Instant::now() < renewal {
         let next = Instant::now() + READS_APART;
         let Ok(mail) = client
-            .read(
+            .read_boxes(
                 &[(secret.clone(), after.clone())],
                 Duration::from_secs(WAIT_MAX_S),
             )
@@ -114,7 +114,7 @@ async fn read(
             for post in page
                 .items
                 .iter()
-                .filter_map(|item| item.bytes())
+                .filter_map(|item| item.decode_body())
                 .filter(|post| post.len() == CHOICE_BYTES)
             {
                 // The receiver lives as long as this future.
@@ -153,8 +153,8 @@ async fn connect(api: &Api, mut arrivals: mpsc::Receiver<Vec<u8>>) {
                 post: choice.post.clone(),
             })
             .await
-            .unwrap_or(ChoiceIs::Waiting);
-        if verdict == ChoiceIs::Waiting && choice.came.elapsed() < TRIED_FOR {
+            .unwrap_or(ChoiceStatus::Waiting);
+        if verdict == ChoiceStatus::Waiting && choice.came.elapsed() < TRIED_FOR {
             choice.due = Instant::now() + choice.came.elapsed().clamp(RETRY_FIRST, LOOK_EVERY);
             let place = waiting.partition_point(|one| one.came < choice.came);
             waiting.insert(place, choice);

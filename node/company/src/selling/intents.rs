@@ -9,19 +9,19 @@ use std::{
 };
 
 use allod_api::{IntentJson, IntentsJson, ListIntents, Time, convert_all, to_texts};
-use allod_app::server::{Api, bad_parameter, page};
+use allod_app::server::{Api, bad_parameter, parse_page};
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    system::reached,
+    system::wait_for_flag,
 };
 use allod_formats::{json::to_json, time_text::now};
 use allod_messages::quotable;
 use allod_protocol::{
-    exchanges::offers::{OwnView, PeerWishView, PeerWishes, QuotesFor, ShowPeerWish},
+    exchanges::offers::{ListPeerWishes, ListQuotesFor, OwnOfferView, PeerWishView, ShowPeerWish},
     model::{
-        id::some_of,
+        id::join_first_ids,
         limits::QUOTES_PER_SELLER_MAX,
-        market::{Area, Category, IntentId},
+        market::{Area, Category, WishId},
         refusal::Refusal,
         time::Timestamp,
         value::Value,
@@ -68,7 +68,7 @@ impl Default for CustomerWishes {
 }
 
 struct WishSummary {
-    id: IntentId,
+    id: WishId,
     category: Category,
     area: Area,
     until: Timestamp,
@@ -112,7 +112,7 @@ impl IntentFilter {
                 Some("markets") => Some(Source::Markets),
                 Some(_) => return Err(bad_parameter("from", "is not customers or markets")),
             },
-            page: page(request.limit, request.after)?,
+            page: parse_page(request.limit, request.after)?,
             is_newest_first: request.newest,
         })
     }
@@ -150,7 +150,7 @@ impl IntentFilter {
 
 /// An open wish, of either kind.
 pub struct OpenWish {
-    pub id: IntentId,
+    pub id: WishId,
     pub need: Need,
     /// It is `None` for a wish on a board.
     pub of_customer: Option<PeerWishView>,
@@ -167,14 +167,14 @@ pub fn only_companies(api: &Api) -> Result<(), Failure> {
 
 /// Drops the cache. The engine must be locked already.
 pub async fn forget(api: &Api) {
-    *api.kept::<Mutex<CustomerWishes>>().lock().await = CustomerWishes::default();
+    *api.state::<Mutex<CustomerWishes>>().lock().await = CustomerWishes::default();
 }
 
 /// The wishes of customers as they are now.
 async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
     only_companies(api)?;
-    let mut sent = api.kept::<Mutex<CustomerWishes>>().lock_owned().await;
-    let (revision, _) = api.event_buffer().changes.after(None);
+    let mut sent = api.state::<Mutex<CustomerWishes>>().lock_owned().await;
+    let (revision, _) = api.event_buffer().changes.changed_since(None);
     if sent.revision == Some(revision) {
         return Ok(sent);
     }
@@ -185,7 +185,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
         after: None,
     };
     loop {
-        let listing = api.output(PeerWishes(page.clone())).await?;
+        let listing = api.output(ListPeerWishes(page.clone())).await?;
         open.extend(listing.items.into_iter().map(
             |PeerWishView {
                  id,
@@ -220,7 +220,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
         .iter()
         .map(|(number, brief)| (brief.id, *number))
         .collect();
-    let following = api.kept::<BoardSync>();
+    let following = api.state::<BoardSync>();
     let number = |id| {
         numbers
             .get(&id)
@@ -244,12 +244,12 @@ pub async fn counts(api: &Api) -> Result<(usize, usize), Failure> {
         .values()
         .filter(|brief| !brief.is_answered && now < brief.until)
         .count();
-    Ok((unanswered, api.kept::<BoardSync>().boards().wishes().len()))
+    Ok((unanswered, api.state::<BoardSync>().boards().wishes().len()))
 }
 
 /// One page of what is in memory. No market is asked.
 pub async fn list(api: &Api, wanted: &IntentFilter) -> Result<IntentsJson, Failure> {
-    let following = api.kept::<BoardSync>();
+    let following = api.state::<BoardSync>();
     let sent = sent(api).await?;
     let (mut listing, shown) = select(&following, &sent, wanted)?;
     drop(sent);
@@ -269,7 +269,7 @@ pub async fn list(api: &Api, wanted: &IntentFilter) -> Result<IntentsJson, Failu
     Ok(listing)
 }
 
-type PageIds = Vec<(IntentId, Option<Need>)>;
+type PageIds = Vec<(WishId, Option<Need>)>;
 
 /// The page without its items, and their ids. Those of boards come with their need.
 fn select(
@@ -344,15 +344,15 @@ pub async fn await_list(
 ) -> Result<IntentsJson, Failure> {
     let events = api.event_buffer();
     loop {
-        let seen = events.newest();
+        let seen = events.newest_number();
         let listing = list(api, wanted).await?;
         let has_news = listing.items.is_empty()
             && listing.next.is_none()
             && tokio::select! {
                 biased;
                 () = sleep_until(until) => false,
-                () = reached(api.stopping()) => false,
-                _ = events.next_of(EVENT, seen) => true,
+                () = wait_for_flag(api.stopping()) => false,
+                _ = events.wait_for(EVENT, seen) => true,
             };
 
         if !has_news {
@@ -367,7 +367,7 @@ pub async fn named(api: &Api, beginning: &str) -> Result<OpenWish, Failure> {
     only_companies(api)?;
     let known = async || {
         let sent = of_customer(api, beginning).await?;
-        let following = api.kept::<BoardSync>();
+        let following = api.state::<BoardSync>();
         let boards = following.boards();
         let heard = boards.named(beginning).take(8).map(|heard| OpenWish {
             id: heard.id,
@@ -383,7 +383,7 @@ pub async fn named(api: &Api, beginning: &str) -> Result<OpenWish, Failure> {
     }
 
     if fitting.len() > 1 {
-        let fits = some_of(fitting.iter().map(|open| open.id.long()));
+        let fits = join_first_ids(fitting.iter().map(|open| open.id.long()));
         return Err(Refusal::Ambiguous {
             beginning: beginning.to_owned(),
             fits,
@@ -393,15 +393,13 @@ pub async fn named(api: &Api, beginning: &str) -> Result<OpenWish, Failure> {
 
     // Nothing is kept of a wish that has ended. A whole id was copied from a listing, so its wish
     // was open once.
-    fitting
-        .pop()
-        .ok_or_else(|| match IntentId::whole(beginning) {
-            Some(_) => NodeRefusal::WishNotOpen {
-                id: beginning.to_owned(),
-            }
-            .into(),
-            None => no_such_case(beginning, "intents"),
-        })
+    fitting.pop().ok_or_else(|| match WishId::parse(beginning) {
+        Some(_) => NodeRefusal::WishNotOpen {
+            id: beginning.to_owned(),
+        }
+        .into(),
+        None => no_such_case(beginning, "intents"),
+    })
 }
 
 /// The failure for an id that names nothing. `verb` is the command that lists what there is.
@@ -447,7 +445,7 @@ impl OpenWish {
 /// Wishes with their customers and our quotes.
 pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>, Failure> {
     let quotes = api
-        .output(QuotesFor(open.iter().map(|open| open.id).collect()))
+        .output(ListQuotesFor(open.iter().map(|open| open.id).collect()))
         .await?;
     let named = Vec::from_iter(
         open.iter()
@@ -482,12 +480,12 @@ pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>
 }
 
 /// Whether a stranger has this quote or will get it, and may choose it.
-pub fn can_be_chosen(quote: &OwnView) -> bool {
+pub fn can_be_chosen(quote: &OwnOfferView) -> bool {
     quote.ended.is_none() && !quote.markets.is_empty()
 }
 
 /// Whether this is a running quote that was not chosen, and whose wish is no longer open.
-pub async fn is_closed(api: &Api, quote: &OwnView) -> Result<bool, Failure> {
+pub async fn is_closed(api: &Api, quote: &OwnOfferView) -> Result<bool, Failure> {
     if quote.ended.is_some() || !quote.chosen_by.is_empty() {
         return Ok(false);
     }
@@ -497,5 +495,8 @@ pub async fn is_closed(api: &Api, quote: &OwnView) -> Result<bool, Failure> {
     if quote.person.is_some() {
         return Ok(of_customer(api, &wish.long()).await?.is_none());
     }
-    Ok(can_be_chosen(quote) && api.kept::<BoardSync>().has_lost(wish, quote.offer.category))
+    Ok(can_be_chosen(quote)
+        && api
+            .state::<BoardSync>()
+            .has_lost(wish, quote.offer.category))
 }

@@ -14,10 +14,10 @@ use allod_formats::{
 };
 use allod_protocol::{
     exchanges::offers::{
-        CountFollowers, Ending, Followers, List, OwnView, Publish, QuoteBoard, QuotePeer, Show,
-        Standing, Withdraw,
+        CountFollowers, Ending, FollowerCounts, ListOffers, ListStandingOffers, OwnOfferView,
+        PublishOffer, QuoteBoard, QuotePeer, ShowOffer, WithdrawOffer,
     },
-    peer::{domain::Ours, markets::Markets},
+    peer::{domain::ManageDomain, markets::ManageMarkets},
     step::command::Page,
 };
 use serde_json::Value;
@@ -52,7 +52,7 @@ pub enum Reader {
 pub async fn publish(api: &Api, file: &Value, reader: Reader) -> Result<OwnOfferJson, Failure> {
     only_companies(api)?;
     let view = api
-        .output(Publish(offer::from_value(
+        .output(PublishOffer(offer::from_value(
             file,
             now(),
             &Defaults::default(),
@@ -78,7 +78,7 @@ pub async fn withdraw(
     reader: Reader,
 ) -> Result<OwnOfferJson, Failure> {
     only_companies(api)?;
-    let view = api.output(Withdraw(beginning)).await?;
+    let view = api.output(WithdrawOffer(beginning)).await?;
     outbox::post_now(api, view.id).await;
     show(api, &view.id.long(), reader).await
 }
@@ -139,7 +139,7 @@ fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
             let bad = || NodeRefusal::BadAmount {
                 text: text.chars().take(64).collect(),
             };
-            offer::plain(PLAIN_NAME, &Amount::parse(&text).ok_or_else(bad)?)
+            offer::single_payment_file(PLAIN_NAME, &Amount::parse(&text).ok_or_else(bad)?)
         }
         (None, Some(file)) => file,
         _ => {
@@ -166,11 +166,11 @@ fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
 /// The offer or quote whose id begins like this.
 pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOfferJson, Failure> {
     only_companies(api)?;
-    let view = api.output(Show(beginning.to_owned())).await?;
+    let view = api.output(ShowOffer(beginning.to_owned())).await?;
     let followers = if view.wish.is_none() {
         api.output(CountFollowers).await?
     } else {
-        Followers::default()
+        FollowerCounts::default()
     };
     let closed = intents::is_closed(api, &view).await?;
     let roster = roster::knowing(api, choosers(std::slice::from_ref(&view))).await?;
@@ -183,7 +183,7 @@ pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOffer
 /// A page of all offers and quotes, newest first.
 pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOfferJson>, Failure> {
     only_companies(api)?;
-    let listing = api.output(List(page)).await?;
+    let listing = api.output(ListOffers(page)).await?;
     let followers = api.output(CountFollowers).await?;
     let roster = roster::knowing(api, choosers(&listing.items)).await?;
     let mut items = Vec::new();
@@ -204,17 +204,17 @@ pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOffe
 /// What the company's screens begin with.
 pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
     let (unanswered, on_boards) = intents::counts(api).await?;
-    let standing = api.output(Standing).await?;
+    let standing = api.output(ListStandingOffers).await?;
     let followers = api.output(CountFollowers).await?;
-    let markets = api.output(Markets::List).await?;
-    let domain = api.output(Ours::Show).await?;
+    let markets = api.output(ManageMarkets::List).await?;
+    let domain = api.output(ManageDomain::Show).await?;
     let roster = roster::knowing(api, choosers(&standing)).await?;
     Ok(SellingJson {
         standing: standing
             .into_iter()
             .map(|view| describe(api, view, &followers, &roster, Reader::Owner))
             .collect(),
-        followers: followers.all,
+        followers: followers.total,
         has_domain: domain.is_some(),
         markets: markets
             .iter()
@@ -227,7 +227,7 @@ pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
 }
 
 /// The customers who have chosen one of these offers.
-fn choosers(offers: &[OwnView]) -> Vec<allod_protocol::model::id::RelationshipId> {
+fn choosers(offers: &[OwnOfferView]) -> Vec<allod_protocol::model::id::RelationshipId> {
     offers
         .iter()
         .flat_map(|offer| &offer.chosen_by)
@@ -237,7 +237,7 @@ fn choosers(offers: &[OwnView]) -> Vec<allod_protocol::model::id::RelationshipId
 
 /// Whether a market or a customer has the offer. Once it has ended, whether all have its
 /// withdrawal.
-fn state(view: &OwnView, followers: &Followers) -> OfferDelivery {
+fn state(view: &OwnOfferView, followers: &FollowerCounts) -> OfferDelivery {
     let at_markets = || view.markets.iter().map(|(_, has)| *has);
     let is_sent = match (view.wish, view.person, view.ended) {
         (Some(_), Some(_), ended) => {
@@ -263,12 +263,12 @@ fn state(view: &OwnView, followers: &Followers) -> OfferDelivery {
 
 fn describe(
     api: &Api,
-    view: OwnView,
-    followers: &Followers,
+    view: OwnOfferView,
+    followers: &FollowerCounts,
     roster: &Roster,
     reader: Reader,
 ) -> OwnOfferJson {
-    let outbox = api.kept::<Outbox>();
+    let outbox = api.state::<Outbox>();
     let place = |(market, has): &(_, bool)| OfferPlaceJson {
         problem: if *has {
             None
@@ -303,8 +303,13 @@ fn describe(
         },
         takes_terms: view.takes_terms,
         markets: view.markets.iter().map(place).collect(),
-        followers: is_standing
-            .then(|| followers.of.get(&view.offer.category).copied().unwrap_or(0)),
+        followers: is_standing.then(|| {
+            followers
+                .by_category
+                .get(&view.offer.category)
+                .copied()
+                .unwrap_or(0)
+        }),
         chosen_by: view
             .chosen_by
             .iter()

@@ -10,17 +10,19 @@ use std::{
     time::Duration,
 };
 
-use allod_app::{markets::ours::WAIT_MAX, server::Api};
+use allod_app::{markets::own_markets::WAIT_MAX, server::Api};
 use allod_core::{
     failure::Failure,
     market::{
-        client::{Client, MarketError},
+        client::{MarketClient, MarketError},
         json::ProblemCode,
     },
     system::locked,
 };
 use allod_protocol::{
-    exchanges::offers::{ChoiceBoxes, PostAgain, Posted, Posting, Postings, PostingsOf, Target},
+    exchanges::offers::{
+        ListChoiceBoxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult, Target,
+    },
     model::market::{Board, BoardKind, BoxSecret, MarketAccess, MarketUrl, NamedBy, OfferId},
 };
 use futures::{StreamExt, stream};
@@ -116,7 +118,7 @@ impl Outbox {
     pub async fn open(
         &self,
         api: &Api,
-        client: &Client,
+        client: &MarketClient,
         secret: &BoxSecret,
         renews: bool,
     ) -> Result<(), MarketError> {
@@ -127,7 +129,7 @@ impl Outbox {
         }
 
         own.is_open = false;
-        let is_lost = client.open(secret).await?.created;
+        let is_lost = client.open_box(secret).await?.created;
         if is_lost
             || own
                 .posted_again
@@ -152,7 +154,7 @@ impl Outbox {
         }
 
         self.signed.send_replace(());
-        let boxes = api.output(ChoiceBoxes).await.ok()?;
+        let boxes = api.output(ListChoiceBoxes).await.ok()?;
         let mut by_market = BTreeMap::<MarketAccess, Vec<Posting>>::new();
         for posting in postings {
             by_market
@@ -185,7 +187,7 @@ impl Outbox {
     async fn post_at(
         &self,
         api: &Api,
-        client: Client,
+        client: MarketClient,
         own: Option<&BoxSecret>,
         all: Vec<Posting>,
     ) -> Option<Failure> {
@@ -207,7 +209,11 @@ impl Outbox {
             let outcome = match opened {
                 Ok(()) => send(&client, &posting).await,
                 Err(error) => {
-                    self.set_back((market.clone(), None), error.at(market).id, RETRY_OURS_MAX);
+                    self.set_back(
+                        (market.clone(), None),
+                        error.to_failure(market).id,
+                        RETRY_OURS_MAX,
+                    );
                     break;
                 }
             };
@@ -228,12 +234,12 @@ impl Outbox {
             locked(&self.retries)
                 .retain(|(at, of), _| *at != market || of.is_some_and(|of| of != offer));
             // If this is refused, the same bytes are posted again, which changes nothing.
-            let _ = api.run(Posted::Stored(posting)).await;
+            let _ = api.run(RecordPostResult::Stored(posting)).await;
             return None;
         };
 
         if is_final(&posting.to, &error) {
-            let _ = api.run(Posted::Refused(posting)).await;
+            let _ = api.run(RecordPostResult::Refused(posting)).await;
             // A wish's box is closed with it.
             let is_gone = matches!(
                 error,
@@ -246,12 +252,12 @@ impl Outbox {
                 code: ProblemCode::Over,
                 limit: None,
             };
-            return Some(if is_gone { over } else { error }.at(&market));
+            return Some(if is_gone { over } else { error }.to_failure(&market));
         }
 
         let refused = matches!(error, MarketError::Refused { .. }).then_some(offer);
         let is_ours_silent = refused.is_none() && posting.market.named_by != NamedBy::Others;
-        let id = error.at(&market).id;
+        let id = error.to_failure(&market).id;
         self.set_back(
             (market, refused),
             id,
@@ -274,18 +280,21 @@ impl Outbox {
     }
 }
 
-async fn send(client: &Client, Posting { to, post, .. }: &Posting) -> Result<(), MarketError> {
+async fn send(
+    client: &MarketClient,
+    Posting { to, post, .. }: &Posting,
+) -> Result<(), MarketError> {
     let posted = match to {
         Target::Board(category, area) => {
             client
-                .pin(
-                    &Board::of(BoardKind::Offers, *category, area),
+                .post_to_board(
+                    &Board::new(BoardKind::Offers, *category, area),
                     post.clone(),
                     None,
                 )
                 .await
         }
-        Target::Box(name) => client.post(*name, post.clone()).await,
+        Target::Box(name) => client.post_to_box(*name, post.clone()).await,
     };
     posted.map(drop)
 }
@@ -313,8 +322,8 @@ fn is_final(to: &Target, error: &MarketError) -> bool {
 pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
     let api = api.clone();
     let posting = tokio::spawn(async move {
-        let outbox = api.kept::<Outbox>();
-        let postings = api.output(PostingsOf(offer)).await.ok()?;
+        let outbox = api.state::<Outbox>();
+        let postings = api.output(ListPostingsOf(offer)).await.ok()?;
         let refusal = outbox.post_all(&api, postings).await;
         outbox.woken.send_replace(());
         refusal
@@ -324,15 +333,15 @@ pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
 
 /// Posts all that waits. It never returns.
 pub async fn keep_posting(api: &Api) {
-    let outbox = api.kept::<Outbox>();
+    let outbox = api.state::<Outbox>();
     // Another shard may publish or withdraw an offer.
     let mut woken = outbox.woken.subscribe();
-    let mut shared = api.event_buffer().changes.shared();
+    let mut shared = api.event_buffer().changes.subscribe_shared_items();
     loop {
         woken.mark_unchanged();
         let began = Instant::now();
         let mut after = None;
-        while let Ok((postings, next)) = api.output(Postings(after)).await {
+        while let Ok((postings, next)) = api.output(ListPostings(after)).await {
             outbox.post_all(api, postings).await;
             after = next;
             if after.is_none() {

@@ -4,7 +4,7 @@ use allod_api::{
     IntentJson, IntentsJson, Items, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson,
     PublishOffer, SellingJson, ShowIntent, ShowOwnOffer, ShowSelling, WithdrawOffer,
 };
-use allod_app::server::{Api, Reply, Routes, internal, page};
+use allod_app::server::{Api, Reply, Routes, internal_failure, parse_page};
 
 use super::{intents, intents::IntentFilter};
 use crate::selling::{board_sync, offers, offers::Reader};
@@ -40,7 +40,7 @@ async fn show_intent(api: Api, ShowIntent { id }: ShowIntent) -> Reply<IntentJso
     intents::described(&api, vec![open])
         .await?
         .pop()
-        .ok_or_else(|| internal("describing a wish"))
+        .ok_or_else(|| internal_failure("describing a wish"))
 }
 
 async fn make_quote(api: Api, MakeQuote { id, body: request }: MakeQuote) -> Reply<OwnOfferJson> {
@@ -48,7 +48,12 @@ async fn make_quote(api: Api, MakeQuote { id, body: request }: MakeQuote) -> Rep
 }
 
 async fn list_own_offers(api: Api, request: ListOwnOffers) -> Reply<Items<OwnOfferJson>> {
-    offers::list(&api, page(request.limit, request.after)?, Reader::Owner).await
+    offers::list(
+        &api,
+        parse_page(request.limit, request.after)?,
+        Reader::Owner,
+    )
+    .await
 }
 
 async fn publish_offer(api: Api, PublishOffer { body: file }: PublishOffer) -> Reply<OwnOfferJson> {

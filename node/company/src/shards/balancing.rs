@@ -6,11 +6,11 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_app::server::{Api, Reply, internal};
+use allod_app::server::{Api, Reply, internal_failure};
 use allod_core::{failure::NodeRefusal, system::locked};
 use allod_daemon::HasNode;
 use allod_protocol::{
-    sharing::calls::{Find, Found, KeepAnswer},
+    sharing::idempotency::{CallStatus, FindCall, StoreAnswer},
     step::command,
 };
 use axum::{http::StatusCode, response::Response};
@@ -69,23 +69,23 @@ async fn chosen_once(call: &Call) -> Reply<u8> {
     let api = &call.api;
     let claim = idempotency_key::claim(&call.head)?;
     let noted = idempotency_key::of_shard(claim);
-    let shard = match api.output(Find(noted)).await? {
-        Found::Done {
+    let shard = match api.output(FindCall(noted)).await? {
+        CallStatus::Done {
             answer: Some(shard),
             ..
         } => shard,
-        Found::Full => return Err(NodeRefusal::TooManyCalls {}.into()),
+        CallStatus::QuotaExceeded => return Err(NodeRefusal::TooManyCalls {}.into()),
         // This shard knows the name from another call, or from before the move into PostgreSQL.
-        _ if api.output(Find(claim)).await? != Found::New => return Ok(0),
+        _ if api.output(FindCall(claim)).await? != CallStatus::New => return Ok(0),
         _ => {
-            api.output(KeepAnswer(
+            api.output(StoreAnswer(
                 noted,
                 by_emptiness(call).first().unwrap_or(&0).to_string(),
             ))
             .await?
         }
     };
-    shard.parse().map_err(|_| internal("shards"))
+    shard.parse().map_err(|_| internal_failure("shards"))
 }
 
 fn by_emptiness(call: &Call) -> Vec<u8> {
@@ -93,7 +93,7 @@ fn by_emptiness(call: &Call) -> Vec<u8> {
     let up = call.shards.up();
     members
         .retain(|member| up.contains(&member.row.shard) || call.shards.is_here(member.row.shard));
-    let recent = call.api.kept::<RecentInvitations>();
+    let recent = call.api.state::<RecentInvitations>();
     let mut recent = locked(&recent.0);
     recent.take_if(|(since, _)| since.elapsed() >= COUNTED_FOR);
     let (_, given) = recent.get_or_insert_with(|| (Instant::now(), BTreeMap::new()));
@@ -119,7 +119,7 @@ pub async fn keep_counting(api: Api) {
         return;
     };
 
-    let mut moved = api.event_buffer().changes.feed();
+    let mut moved = api.event_buffer().changes.subscribe_feed();
     moved.mark_changed();
     loop {
         // This also keeps the list fresh that bridges a failed look.
@@ -128,7 +128,9 @@ pub async fn keep_counting(api: Api) {
         {
             moved.mark_unchanged();
             match api.run(command::Status {}).await {
-                Ok((status, _)) => shard.tell(|notice| notice.customers = status.peers_paired),
+                Ok((status, _)) => {
+                    shard.update_notice(|notice| notice.customers = status.peers_paired)
+                }
                 Err(_) => moved.mark_changed(),
             }
         }

@@ -6,9 +6,9 @@ use std::{sync::Arc, time::Duration};
 use allod_api::{ErrorJson, LOGIN_HEADER, Operation};
 use allod_app::server::{
     Api, ApiError,
-    input::{Whole, peek},
+    input::{BufferedBody, peek_operation},
 };
-use allod_client::{ANSWER_DEADLINE, lease, shards::Missing};
+use allod_client::{ANSWER_DEADLINE, lease, shards::MissingShards};
 use allod_core::failure::Failure;
 use allod_daemon::HasNode;
 use axum::{
@@ -92,7 +92,7 @@ pub struct Call {
     /// Whether it is passed on with [`ALONE`].
     pub is_part: bool,
     /// The shards that the router is to name in the response, because they gave no answer.
-    pub missing: Missing,
+    pub missing: MissingShards,
 }
 
 impl Call {
@@ -108,13 +108,13 @@ impl Call {
         let body = body.map(|body| body.to_string()).unwrap_or_default();
         call.head
             .extensions
-            .insert(Whole(Arc::new(body.into_bytes().into())));
+            .insert(BufferedBody(Arc::new(body.into_bytes().into())));
         call
     }
 
     /// Reads its operation, as its handler does.
     pub fn operation<O: Operation>(&self) -> Result<O, Failure> {
-        peek(&self.head)
+        peek_operation(&self.head)
     }
 
     /// The response of this node's own handler.
@@ -131,7 +131,7 @@ impl Call {
         let body = self
             .head
             .extensions
-            .get::<Whole>()
+            .get::<BufferedBody>()
             .cloned()
             .map(Bytes::from_owner)
             .unwrap_or_default();
@@ -165,7 +165,8 @@ impl Call {
 
     /// Lets an answer of this node leave the gateway, if the node holds its lease.
     pub async fn under_lease(&self, answer: impl Future<Output = Response>) -> Response {
-        let answer = lease::under(&self.api.node().lease, &self.head.method, answer).await;
+        let answer =
+            lease::run_under_lease(&self.api.node().lease, &self.head.method, answer).await;
         answer.map_or_else(refusal, |response| rewritten(response, &self.head.uri))
     }
 

@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use allod_api::{FeedConfirmedJson, FeedJson, GatewayDone, GatewayReadFeed};
-use allod_core::{failure::Failure, system::reached};
+use allod_core::{failure::Failure, system::wait_for_flag};
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::feed::positions::{Position, Positions},
@@ -35,7 +35,7 @@ pub(super) async fn read(call: &Call) -> Outcome {
             && Instant::now() < until
             && tokio::select! {
                 biased;
-                () = reached(call.api.stopping()) => false,
+                () = wait_for_flag(call.api.stopping()) => false,
                 () = sleep_until(until) => true,
                 outcome = news(call, &positions) => outcome.map(|()| true)?,
             };
@@ -67,7 +67,7 @@ async fn next_page(
                 .collect(),
         )
     };
-    positions.cover(&shards);
+    positions.add_missing_shards(&shards);
 
     // A cursor that names a shard which does not exist is from before the database went back.
     let read_on = if positions.is_within(&shards) {
@@ -84,7 +84,7 @@ async fn next_page(
     } = match read_on {
         Some(pages) => pages,
         None => {
-            *positions = Positions::again(&shards);
+            *positions = Positions::restart(&shards);
             pages(positions).await?
         }
     };

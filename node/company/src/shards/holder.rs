@@ -17,8 +17,8 @@ pub(super) async fn id_in(call: &Call, routing: Routing) -> Option<[u8; 16]> {
     let segments: RawPathParams = call.head.clone().extract().await.ok()?;
     let (_, id) = segments.iter().next()?;
     match routing {
-        Routing::Pairing => InvitationId::whole(id).map(Into::into),
-        _ => RelationshipId::whole(id).map(Into::into),
+        Routing::Pairing => InvitationId::parse(id).map(Into::into),
+        _ => RelationshipId::parse(id).map(Into::into),
     }
 }
 

@@ -4,7 +4,7 @@
 //! call.
 
 use allod_api::{Items, MergedItems};
-use allod_app::server::{Parameters, read_time};
+use allod_app::server::{Parameters, parse_timestamp};
 use allod_protocol::operations::fulfil::parts;
 use axum::{Json, response::IntoResponse};
 use itertools::Itertools;
@@ -15,7 +15,9 @@ use super::call::{Call, Gathered, Outcome, gather};
 /// The customers of all shards.
 pub(super) async fn people(call: &Call) -> Outcome {
     let mut gathered = pages(call).await?;
-    let is_search = !Parameters::of(&call.head.uri)?.all("customer").is_empty();
+    let is_search = !Parameters::from_uri(&call.head.uri)?
+        .all("customer")
+        .is_empty();
     // A program would take an empty answer to mean that nobody has this number.
     if is_search
         && !gathered.missing.is_empty()
@@ -35,8 +37,8 @@ pub(super) async fn people(call: &Call) -> Outcome {
 /// The open requests of all shards.
 pub(super) async fn rights(call: &Call) -> Outcome {
     let place = |open: &Value| {
-        Some(parts::place(
-            read_time(open["due"].as_str()?).ok()?,
+        Some(parts::request_cursor(
+            parse_timestamp(open["due"].as_str()?).ok()?,
             open["request"].as_str()?,
         ))
     };
@@ -59,7 +61,7 @@ fn merged(
     gathered: Gathered<Items<Value>>,
     place: fn(&Value) -> Option<String>,
 ) -> Outcome {
-    let limit = Parameters::of(&call.head.uri)?.page()?.limit;
+    let limit = Parameters::from_uri(&call.head.uri)?.page()?.limit;
     let has_more = gathered.answers.iter().any(|(_, page)| page.next.is_some());
     let mut sorted = gathered
         .answers

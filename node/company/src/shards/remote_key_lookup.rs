@@ -88,7 +88,7 @@ async fn ask(
             .filter_map(|scope| scope.parse().ok())
             .collect();
         Some(ApiKey {
-            id: KeyId::whole(&key)?,
+            id: KeyId::parse(&key)?,
             name,
             scopes,
             system,

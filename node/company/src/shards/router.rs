@@ -15,12 +15,12 @@ use allod_api::{
     SellingSubject::{NewOffer, Offer},
 };
 use allod_app::{
-    server::{Api, FromShard, Routes, bad_parameter, internal},
+    server::{Api, FromShard, Routes, bad_parameter, internal_failure},
     shards::{CompanyWide, ShardClients},
 };
 use allod_client::{
-    Client, Pending, Transport,
-    shards::{MISSING, Missing, SHARD, listed},
+    Client, PendingAnswer, Transport,
+    shards::{MISSING_HEADER, MissingShards, SHARD_HEADER, format_shards},
 };
 use allod_core::{computer::COMPUTER, failure::Failure};
 use axum::{
@@ -79,10 +79,10 @@ async fn dispatch(
     let route = router
         .routes
         .iter()
-        .find(|route| route.is(method.as_str(), path.as_str()));
+        .find(|route| route.matches(method.as_str(), path.as_str()));
     let port = router.port;
     let routing = route.map_or(Routing::Own, |route| route.routing);
-    let missing = Missing::default();
+    let missing = MissingShards::default();
     let other = router.named_shard(&mut request, &missing)?;
 
     if other.is_none()
@@ -120,12 +120,16 @@ async fn dispatch(
 impl ShardRouter {
     /// The other shard that a caller of the control API names. If it names none at all, the handler
     /// may ask the others.
-    fn named_shard(&self, request: &mut Request, missing: &Missing) -> Result<Option<u8>, Failure> {
+    fn named_shard(
+        &self,
+        request: &mut Request,
+        missing: &MissingShards,
+    ) -> Result<Option<u8>, Failure> {
         if self.port == Port::Gateway || request.extensions().get::<FromShard>().is_some() {
             return Ok(None);
         }
 
-        let Some(named) = request.headers().get(SHARD) else {
+        let Some(named) = request.headers().get(SHARD_HEADER) else {
             request.extensions_mut().insert(CompanyWide {
                 missing: missing.clone(),
                 clients,
@@ -134,7 +138,8 @@ impl ShardRouter {
         };
 
         let shard = named.to_str().ok().and_then(|text| text.parse().ok());
-        let shard = shard.ok_or_else(|| bad_parameter(SHARD, "is not the number of a shard"))?;
+        let shard =
+            shard.ok_or_else(|| bad_parameter(SHARD_HEADER, "is not the number of a shard"))?;
         Ok((shard != self.shards.own()).then_some(shard))
     }
 }
@@ -201,7 +206,7 @@ async fn here(call: &Call, routing: Routing) -> Response {
 }
 
 /// Names the shards that a successful response leaves out, in a header and in its JSON.
-async fn with_missing(response: Response, missing: Missing) -> Outcome {
+async fn with_missing(response: Response, missing: MissingShards) -> Outcome {
     let missing = missing.all();
     if missing.is_empty() || !response.status().is_success() {
         return Ok(response);
@@ -212,11 +217,11 @@ async fn with_missing(response: Response, missing: Missing) -> Outcome {
         .await
         .unwrap_or_default();
     let mut answer: Map<String, Value> =
-        serde_json::from_slice(&bytes).map_err(|_| internal("shards"))?;
+        serde_json::from_slice(&bytes).map_err(|_| internal_failure("shards"))?;
     parts.headers.remove(CONTENT_LENGTH);
     parts.headers.insert(
-        MISSING,
-        HeaderValue::try_from(listed(&missing)).map_err(|_| internal("shards"))?,
+        MISSING_HEADER,
+        HeaderValue::try_from(format_shards(&missing)).map_err(|_| internal_failure("shards"))?,
     );
     answer.insert("missing".to_owned(), missing.into());
     Ok((parts, Json(answer)).into_response())
@@ -226,7 +231,7 @@ async fn with_missing(response: Response, missing: Missing) -> Outcome {
 struct ToShard(Arc<Shards>, u8);
 
 impl Transport for ToShard {
-    fn send(&self, request: Request) -> Pending<'_, Response> {
+    fn send(&self, request: Request) -> PendingAnswer<'_, Response> {
         Box::pin(async move { Ok(self.0.control(self.1, request).await?) })
     }
 }
@@ -244,7 +249,8 @@ fn clients(api: &Api) -> Result<ShardClients, Failure> {
         .map(|shard| {
             (
                 shard,
-                Client::over(COMPUTER, ToShard(Arc::clone(shards), shard)).acting_for(api.login()),
+                Client::with_transport(COMPUTER, ToShard(Arc::clone(shards), shard))
+                    .with_login(api.login()),
             )
         })
         .collect())

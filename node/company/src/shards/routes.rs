@@ -4,9 +4,9 @@
 use allod_api::{FindShard, ListShards, ShardsJson, WhereJson};
 use allod_app::{
     server::{Api, Reply, Routes},
-    shards::Others,
+    shards::OtherShards,
 };
-use allod_client::shards::listed;
+use allod_client::shards::format_shards;
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
     model::{
@@ -46,24 +46,28 @@ async fn list_shards(api: Api, _: ListShards) -> Reply<ShardsJson> {
 /// Refuses unless this shard has an id that begins so.
 fn find(tx: &mut Tx<'_>, id: String) -> Result<(), StepError> {
     match id.get(..2).unwrap_or_default() {
-        RelationshipId::PREFIX => Relationship::named(tx, &id).map(drop),
-        RequestId::PREFIX => Request::named(tx, &id).map(drop),
-        AskId::PREFIX => Ask::named(tx, &id).map(drop),
-        GrantId::PREFIX => Grant::named(tx, &id).map(drop),
-        _ => Task::run(terms::Show(id), tx).map(drop),
+        RelationshipId::PREFIX => Relationship::resolve(tx, &id).map(drop),
+        RequestId::PREFIX => Request::find_by_prefix(tx, &id).map(drop),
+        AskId::PREFIX => Ask::find_by_prefix(tx, &id).map(drop),
+        GrantId::PREFIX => Grant::find_by_prefix(tx, &id).map(drop),
+        _ => Task::run(terms::ShowProposal(id), tx).map(drop),
     }
 }
 
-async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -> Reply<WhereJson> {
+async fn find_shard(
+    api: Api,
+    mut others: OtherShards,
+    FindShard { id }: FindShard,
+) -> Reply<WhereJson> {
     let wanted = id.clone();
     let mut found = match api.step(|tx| find(tx, wanted)).await {
         Err(failure) if failure.code == Code::NotFound => Vec::new(),
         // The call that follows says that several ids of this shard fit.
         Err(failure) if failure.code != Code::Usage => return Err(failure),
-        _ => vec![others.own()],
+        _ => vec![others.own_shard()],
     };
     let is_whole = id.len() == WHOLE_LENGTH;
-    if let Some((person, shards)) = RelationshipId::whole(&id).zip(api.shards()) {
+    if let Some((person, shards)) = RelationshipId::parse(&id).zip(api.shards()) {
         let homes = homes_of(person.as_bytes(), &shards.members());
         others.retain(|shard| homes.contains(&shard));
     }
@@ -71,7 +75,7 @@ async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -
     if found.is_empty() || !is_whole {
         found.extend(
             others
-                .repeat::<WhereJson>()
+                .forward_request::<WhereJson>()
                 .await
                 .into_iter()
                 .filter_map(|(_, answer)| answer.shard),
@@ -82,7 +86,7 @@ async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -
         ([], Some(shard)) => Err(away(*shard)),
         ([_, _, ..], _) if !is_whole => Err(Refusal::Ambiguous {
             beginning: id,
-            fits: format!("shards {}", listed(&found)),
+            fits: format!("shards {}", format_shards(&found)),
         }
         .into()),
         _ => Ok(WhereJson {

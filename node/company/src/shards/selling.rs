@@ -11,8 +11,8 @@ use allod_api::{
     GatewayListIntents, IntentsJson, ListIntents, ListOwnOffers, OfferDelivery, OwnOfferJson,
     Request, SellingSubject, ShowOwnOffer,
 };
-use allod_app::{server::page, shards::Positions};
-use allod_core::{failure::NodeRefusal, system::reached};
+use allod_app::{server::parse_page, shards::MergedCursor};
+use allod_core::{failure::NodeRefusal, system::wait_for_flag};
 use allod_protocol::model::refusal::Refusal;
 use axum::{
     Json,
@@ -50,7 +50,7 @@ pub(super) async fn answer(call: &Call, subject: SellingSubject) -> Outcome {
         SellingSubject::Wishes => json(wishes(call, all).await?),
         SellingSubject::Wish => json(at_holder::<Value>(call, others).await?.1),
         SellingSubject::Offers => {
-            let limit = page(call.operation::<ListOwnOffers>()?.limit, None)?.limit;
+            let limit = parse_page(call.operation::<ListOwnOffers>()?.limit, None)?.limit;
             json(offers::page(
                 all_parts(call, others).await?,
                 is_whole(call),
@@ -110,9 +110,9 @@ async fn wishes(call: &Call, all: &[u8]) -> Outcome<IntentsJson> {
     }
 
     let mut filter: ListIntents = call.operation()?;
-    let page = page(filter.limit.take(), filter.after.take())?;
+    let page = parse_page(filter.limit.take(), filter.after.take())?;
     let until = Instant::now() + Duration::from_secs(wait);
-    let mut at = Positions::read(page.after.as_deref());
+    let mut at = MergedCursor::parse(page.after.as_deref());
     loop {
         let listing = page_of_wishes(call, all, &filter, page.limit, &mut at).await?;
         if !listing.items.is_empty() || listing.next.is_some() || Instant::now() >= until {
@@ -120,7 +120,7 @@ async fn wishes(call: &Call, all: &[u8]) -> Outcome<IntentsJson> {
         }
         tokio::select! {
             () = sleep(WAITING_PAUSE) => {}
-            () = reached(call.api.stopping()) => return Ok(listing),
+            () = wait_for_flag(call.api.stopping()) => return Ok(listing),
         }
     }
 }
@@ -131,7 +131,7 @@ async fn page_of_wishes(
     shards: &[u8],
     filter: &ListIntents,
     limit: usize,
-    at: &mut Positions,
+    at: &mut MergedCursor,
 ) -> Outcome<IntentsJson> {
     let mut all = IntentsJson::default();
     let mut has_more = false;
@@ -169,8 +169,8 @@ async fn page_of_wishes(
     }
 
     Ok(IntentsJson {
-        next: has_more.then(|| at.written()),
-        cursor: at.written(),
+        next: has_more.then(|| at.encode()),
+        cursor: at.encode(),
         ..all
     })
 }

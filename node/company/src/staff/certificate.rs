@@ -7,7 +7,7 @@
 use std::{path::Path, time::Duration};
 
 use allod_api::{StaffCertificateJson, Time};
-use allod_app::server::internal;
+use allod_app::server::internal_failure;
 use allod_core::failure::Failure;
 use allod_crypto::sha256;
 use allod_platform::home::replace_file;
@@ -30,7 +30,8 @@ pub fn make(home: &Path, host: &str, now: Timestamp) -> Result<StaffCertificateJ
     // A tablet's clock may be behind.
     let from = now.before(DAY);
     let until = now.after(DAY * LASTS_DAYS);
-    let (authority, own) = signed(host, [from, until]).map_err(|_| internal("certificate"))?;
+    let (authority, own) =
+        signed(host, [from, until]).map_err(|_| internal_failure("certificate"))?;
     let path = home.join(FILE);
     replace_file(&path, own.as_bytes()).map_err(|error| Failure::io(&path, &error))?;
     let fingerprint = HEXUPPER.encode(&sha256(&[authority.der()]));

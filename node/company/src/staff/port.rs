@@ -20,9 +20,9 @@ use allod_client::staff::{CallerAddress, Progress, Stage};
 use allod_core::{
     computer::proxy,
     failure::{Failure, NodeRefusal},
-    system::until_reached,
+    system::run_until_flag,
 };
-use allod_daemon::server::socket::{self, ACCEPT_PAUSE, Pace};
+use allod_daemon::server::socket::{self, ACCEPT_PAUSE, ClientLimits};
 use allod_home::config::GatewaySettings;
 use allod_platform::home::replace_file;
 use allod_protocol::{
@@ -116,10 +116,10 @@ impl Choice {
 
 impl State {
     fn start(&mut self, api: &Api, listener: Listener) {
-        let Some(screens) = api.kept::<Port>().screens.get().map(|make| make()) else {
+        let Some(screens) = api.state::<Port>().screens.get().map(|make| make()) else {
             return;
         };
-        self.serving = Some(tokio::spawn(until_reached(
+        self.serving = Some(tokio::spawn(run_until_flag(
             api.stopping(),
             serve(listener, screens, api.clone()),
         )));
@@ -239,7 +239,7 @@ impl State {
         api.run(SetProxySecret(
             secret
                 .as_ref()
-                .map(|secret| ProxySecret::of(secret.as_bytes())),
+                .map(|secret| ProxySecret::from_secret(secret.as_bytes())),
         ))
         .await?;
         choice.save(home)?;
@@ -265,7 +265,7 @@ pub fn keep_open(api: Api, screens: Screens) {
         return;
     }
 
-    let port = api.kept::<Port>();
+    let port = api.state::<Port>();
     port.screens.get_or_init(|| screens);
     let saved = fs::read(api.home().join(FILE))
         .ok()
@@ -274,7 +274,7 @@ pub fn keep_open(api: Api, screens: Screens) {
         state.choice = saved.unwrap_or_default();
     }
 
-    tokio::spawn(until_reached(api.stopping(), async move {
+    tokio::spawn(run_until_flag(api.stopping(), async move {
         loop {
             port.state.lock().await.resume(&api).await;
             sleep(RETRY_PAUSE).await;
@@ -290,7 +290,7 @@ pub(super) fn routes() -> Routes {
 }
 
 async fn show_staff_page(api: Api, _: ShowStaffPage) -> Reply<StaffPageJson> {
-    Ok(api.kept::<Port>().state.lock().await.shown())
+    Ok(api.state::<Port>().state.lock().await.shown())
 }
 
 async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJson> {
@@ -300,8 +300,8 @@ async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJso
 
     // A locked node refuses here, before anything is changed.
     api.run(allod_protocol::sharing::staff::ListLogins).await?;
-    api.to_its_end(|api| async move {
-        let port = api.kept::<Port>();
+    api.run_to_completion(|api| async move {
+        let port = api.state::<Port>();
         let mut state = port.state.lock().await;
         let opened = state.open(&api, request).await;
         state.resume(&api).await;
@@ -314,8 +314,8 @@ async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJso
 }
 
 async fn close_staff_page(api: Api, _: CloseStaffPage) -> Reply<StaffPageJson> {
-    api.to_its_end(|api| async move {
-        let port = api.kept::<Port>();
+    api.run_to_completion(|api| async move {
+        let port = api.state::<Port>();
         let mut state = port.state.lock().await;
         if std::mem::take(&mut state.choice.is_open) {
             state.stop().await;
@@ -349,12 +349,12 @@ async fn serve(listener: Listener, screens: Router, api: Api) {
 
 async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Router, api: Api) {
     let from = accepted.from;
-    let pace = Pace::default();
+    let pace = ClientLimits::default();
     let is_proxied = accepted.is_plain();
     let slot = &Arc::new(limits.take(from));
     let answer = |mut request: Request<Incoming>| {
         let caller = if is_proxied {
-            subscriber_of(proxy::caller(from, request.headers()))
+            subscriber_of(proxy::caller_address(from, request.headers()))
         } else {
             from
         };
@@ -374,7 +374,7 @@ async fn connection(accepted: Accepted, limits: ConnectionLimits, screens: Route
 
     let served = async {
         if let Ok(Ok(stream)) = timeout(pace.deadline, accepted.open()).await {
-            socket::converse(stream, pace, api.stopping(), answer).await;
+            socket::serve_connection(stream, pace, api.stopping(), answer).await;
         }
     };
     tokio::select! {

@@ -13,21 +13,21 @@ use crate::{
 };
 
 /// An agent's own time limit. Each call replaces it.
-const DEFAULT_WITHIN: Duration = Duration::from_secs(15);
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The HTTP clients for one route to the markets.
-pub(super) struct Agents {
+pub(super) struct AgentPool {
     route: Route,
     shared: Agent,
     /// Each long poll has an agent to itself, since only a whole agent can be interrupted.
     idle: Mutex<Vec<Agent>>,
 }
 
-impl Agents {
+impl AgentPool {
     /// Returns `None` if the route's proxy has an unusable URL.
     pub(super) fn new(route: Route) -> Option<Self> {
         Some(Self {
-            shared: agent(&route)?,
+            shared: build_agent(&route)?,
             route,
             idle: Mutex::default(),
         })
@@ -35,15 +35,17 @@ impl Agents {
 
     /// Takes an idle agent, or creates one.
     fn take_dedicated(&self) -> Option<Agent> {
-        locked(&self.idle).pop().or_else(|| agent(&self.route))
+        locked(&self.idle)
+            .pop()
+            .or_else(|| build_agent(&self.route))
     }
 }
 
-impl Connection for Agents {
+impl Connection for AgentPool {
     fn send(&self, call: HttpCall) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>> {
         let HttpCall {
             request,
-            within,
+            timeout: within,
             answer_max_bytes,
             is_long_poll,
         } = call;
@@ -53,7 +55,7 @@ impl Connection for Agents {
             } else {
                 self.shared.clone()
             };
-            let mut interrupter = Interrupter(is_long_poll.then(|| agent.clone()));
+            let mut interrupter = ShutdownOnDrop(is_long_poll.then(|| agent.clone()));
 
             let (sender, answer) = tokio::sync::oneshot::channel();
             let call = move || {
@@ -85,9 +87,9 @@ impl Connection for Agents {
 }
 
 /// Cuts an agent's connections when it is dropped with the agent still inside.
-struct Interrupter(Option<Agent>);
+struct ShutdownOnDrop(Option<Agent>);
 
-impl Drop for Interrupter {
+impl Drop for ShutdownOnDrop {
     fn drop(&mut self) {
         if let Some(agent) = self.0.take() {
             agent.shutdown();
@@ -95,11 +97,19 @@ impl Drop for Interrupter {
     }
 }
 
-fn agent(route: &Route) -> Option<Agent> {
+fn build_agent(route: &Route) -> Option<Agent> {
     match route {
-        Route::Direct(reach) => Some(web::agent(DEFAULT_WITHIN, *reach, SystemProxy::Ignore)),
-        Route::Default => Some(web::agent(DEFAULT_WITHIN, Reach::Any, SystemProxy::Use)),
-        Route::Proxy(proxy) => web::agent_through(DEFAULT_WITHIN, proxy),
+        Route::Direct(reach) => Some(web::build_agent(
+            DEFAULT_TIMEOUT,
+            *reach,
+            SystemProxy::Ignore,
+        )),
+        Route::Default => Some(web::build_agent(
+            DEFAULT_TIMEOUT,
+            Reach::Any,
+            SystemProxy::Use,
+        )),
+        Route::Proxy(proxy) => web::build_proxied_agent(DEFAULT_TIMEOUT, proxy),
     }
 }
 

@@ -10,7 +10,7 @@ use http::HeaderMap;
 /// proxy on this machine wrote. Call this only for a connection without TLS: a container's runtime
 /// may forward strangers from loopback, and over TLS they write all headers themselves.
 #[must_use]
-pub fn caller(connection: IpAddr, headers: &HeaderMap) -> IpAddr {
+pub fn caller_address(connection: IpAddr, headers: &HeaderMap) -> IpAddr {
     if !connection.is_loopback() {
         return connection;
     }
@@ -38,7 +38,10 @@ mod tests {
             "x-forwarded-for",
             HeaderValue::from_static("192.0.2.2, 192.0.2.3"),
         );
-        assert_eq!(caller(ip("127.0.0.1"), &headers), ip("192.0.2.3"));
-        assert_eq!(caller(ip("198.51.100.1"), &headers), ip("198.51.100.1"));
+        assert_eq!(caller_address(ip("127.0.0.1"), &headers), ip("192.0.2.3"));
+        assert_eq!(
+            caller_address(ip("198.51.100.1"), &headers),
+            ip("198.51.100.1")
+        );
     }
 }

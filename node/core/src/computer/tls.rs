@@ -13,7 +13,7 @@ use std::{
 };
 
 use allod_crypto::sha256;
-use allod_platform::file::shown;
+use allod_platform::file::display_path;
 use rustls::{
     CertificateError, RootCertStore, ServerConfig,
     client::verify_server_cert_signed_by_trust_anchor,
@@ -37,14 +37,14 @@ impl<T: AsyncRead + AsyncWrite + Unpin + Send> Stream for T {}
 pub struct Certificate {
     chain_file: PathBuf,
     key_file: PathBuf,
-    in_use: Mutex<Loaded>,
+    in_use: Mutex<LoadedCertificate>,
     is_renewal_refused: AtomicBool,
 }
 
 #[derive(Debug)]
-struct Loaded {
+struct LoadedCertificate {
     config: Arc<ServerConfig>,
-    own: CertificateDer<'static>,
+    end_entity: CertificateDer<'static>,
 }
 
 impl Certificate {
@@ -54,7 +54,7 @@ impl Certificate {
     /// # Errors
     /// If a file can't be read or lacks its part, or if the key is not the certificate's.
     pub fn load(chain_file: PathBuf, key_file: PathBuf) -> Result<Arc<Self>, NodeRefusal> {
-        let in_use = Mutex::new(Loaded::from_files(&chain_file, &key_file)?);
+        let in_use = Mutex::new(LoadedCertificate::from_files(&chain_file, &key_file)?);
         Ok(Arc::new(Self {
             chain_file,
             key_file,
@@ -68,7 +68,7 @@ impl Certificate {
     pub async fn reload(self: &Arc<Self>, port: &'static str) {
         let this = Arc::clone(self);
         let read = tokio::task::spawn_blocking(move || {
-            Loaded::from_files(&this.chain_file, &this.key_file)
+            LoadedCertificate::from_files(&this.chain_file, &this.key_file)
         });
 
         let why = match read.await {
@@ -110,7 +110,7 @@ impl Certificate {
     /// The SHA-256 of the certificate in use.
     #[must_use]
     pub fn hash(&self) -> [u8; 32] {
-        sha256(&[&locked(&self.in_use).own])
+        sha256(&[&locked(&self.in_use).end_entity])
     }
 }
 
@@ -130,10 +130,10 @@ pub async fn accept(
     })
 }
 
-impl Loaded {
+impl LoadedCertificate {
     fn from_files(chain: &Path, key: &Path) -> Result<Self, NodeRefusal> {
         let unusable = |path: &Path, fault: &str| NodeRefusal::GatewayTls {
-            path: shown(path),
+            path: display_path(path),
             fault: fault.into(),
         };
 
@@ -157,7 +157,7 @@ impl Loaded {
             .map_err(|_| unusable(key, "other"))?;
         Ok(Self {
             config: Arc::new(config),
-            own,
+            end_entity: own,
         })
     }
 
@@ -165,7 +165,7 @@ impl Loaded {
     fn expires_within(&self, time: Duration) -> bool {
         let then =
             UnixTime::since_unix_epoch(Duration::from_secs(UnixTime::now().as_secs()) + time);
-        let verified = ParsedCertificate::try_from(&self.own).and_then(|own| {
+        let verified = ParsedCertificate::try_from(&self.end_entity).and_then(|own| {
             verify_server_cert_signed_by_trust_anchor(&own, &RootCertStore::empty(), &[], then, &[])
         });
         matches!(
@@ -181,7 +181,7 @@ fn read_secret_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, NodeRefusal> {
     std::fs::read(path)
         .map(Zeroizing::new)
         .map_err(|error| NodeRefusal::HomeIo {
-            path: shown(path),
+            path: display_path(path),
             detail: error.to_string(),
         })
 }

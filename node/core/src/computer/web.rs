@@ -42,12 +42,12 @@ pub async fn get(
     timeout: Duration,
     reach: Reach,
 ) -> Result<Vec<u8>, WebError> {
-    get_via(url, &[], max_bytes, timeout, reach).await
+    get_with_redirect_origins(url, &[], max_bytes, timeout, reach).await
 }
 
 /// Like [`get`], but also follows a redirect to one of `redirect_origins`, such as
 /// `https://files.example`.
-pub(super) async fn get_via(
+pub(super) async fn get_with_redirect_origins(
     url: &str,
     redirect_origins: &[&str],
     max_bytes: u64,
@@ -96,7 +96,7 @@ fn fetch(
     } else {
         SystemProxy::Use
     };
-    let agent = agent(timeout, reach, proxy);
+    let agent = build_agent(timeout, reach, proxy);
 
     for _ in 0..=REDIRECTS_MAX {
         let response = agent.get(&uri).call()?;
@@ -149,7 +149,7 @@ pub async fn post_one_click(url: &str, timeout: Duration) -> Result<(), WebError
         .ok_or(WebError::NotAllowed)?;
 
     run_blocking(timeout, move || {
-        let request = agent(timeout, Reach::PublicOnly, SystemProxy::Ignore).post(uri);
+        let request = build_agent(timeout, Reach::PublicOnly, SystemProxy::Ignore).post(uri);
         let response = request.send_form([("List-Unsubscribe", "One-Click")])?;
         if response.status().is_redirection() {
             return Err(WebError::Redirected);
@@ -162,8 +162,8 @@ pub async fn post_one_click(url: &str, timeout: Duration) -> Result<(), WebError
 /// Builds a blocking client that follows no redirect. With [`Reach::PublicOnly`] it rejects private
 /// addresses as a bad URI, and never uses a proxy.
 #[must_use]
-pub fn agent(timeout: Duration, reach: Reach, proxy: SystemProxy) -> Agent {
-    let mut config = config(timeout);
+pub fn build_agent(timeout: Duration, reach: Reach, proxy: SystemProxy) -> Agent {
+    let mut config = base_config(timeout);
     if proxy == SystemProxy::Ignore || reach == Reach::PublicOnly {
         // A proxy would resolve the name itself, where its addresses cannot be checked.
         config = config.proxy(None);
@@ -171,19 +171,19 @@ pub fn agent(timeout: Duration, reach: Reach, proxy: SystemProxy) -> Agent {
     Agent::with_parts(config.build(), DefaultConnector::default(), reach)
 }
 
-/// Like [`agent`], but every request goes through this proxy, which also resolves the names. `None`
-/// if its URL is unusable.
-pub(super) fn agent_through(timeout: Duration, proxy: &str) -> Option<Agent> {
+/// Like [`build_agent`], but every request goes through this proxy, which also resolves the names.
+/// `None` if its URL is unusable.
+pub(super) fn build_proxied_agent(timeout: Duration, proxy: &str) -> Option<Agent> {
     // With plain `socks5`, our own name server would learn which host is asked.
     let proxy = ureq::Proxy::new(&proxy.replacen("socks5://", "socks5h://", 1)).ok()?;
     Some(Agent::with_parts(
-        config(timeout).proxy(Some(proxy)).build(),
+        base_config(timeout).proxy(Some(proxy)).build(),
         DefaultConnector::default(),
         Reach::Any,
     ))
 }
 
-fn config(timeout: Duration) -> ConfigBuilder<AgentScope> {
+fn base_config(timeout: Duration) -> ConfigBuilder<AgentScope> {
     let tls = TlsConfig::builder()
         .root_certs(RootCerts::PlatformVerifier)
         .unversioned_rustls_crypto_provider(
@@ -266,11 +266,11 @@ mod tests {
         let away = format!("http://127.0.0.1:{port}/away");
         let named = format!("http://localhost:{port}");
         assert_eq!(
-            get_via(&away, &[&named], 5, PATIENCE, Reach::Any).await,
+            get_with_redirect_origins(&away, &[&named], 5, PATIENCE, Reach::Any).await,
             Ok(b"hello".to_vec())
         );
         assert_eq!(
-            get_via(&away, &["http://localhost"], 5, PATIENCE, Reach::Any).await,
+            get_with_redirect_origins(&away, &["http://localhost"], 5, PATIENCE, Reach::Any).await,
             Err(WebError::Redirected)
         );
     }

@@ -11,7 +11,7 @@ use super::{Failure, NodeRefusal};
 impl Failure {
     /// The failure for a file whose reading was aborted. `file` may be empty.
     #[must_use]
-    pub fn stopped(why: Stopped, file: &str) -> Self {
+    pub fn from_stopped_reader(why: Stopped, file: &str) -> Self {
         match why {
             Stopped::NotStarted => NodeRefusal::ReaderNotStarted {}.into(),
             _ => NodeRefusal::FileStopped {
@@ -37,7 +37,7 @@ impl From<ImportError> for Failure {
             ImportError::TooManyRecords => NodeRefusal::ImportTooManyRecords {
                 most: RECORDS_MAX as u64,
             },
-            ImportError::Stopped { file, why } => return Self::stopped(why, &file),
+            ImportError::Stopped { file, why } => return Self::from_stopped_reader(why, &file),
             ImportError::ItemTooLarge { item } => NodeRefusal::ImportItemTooLarge {
                 item,
                 most: JSON_ITEM_MAX_BYTES as u64,

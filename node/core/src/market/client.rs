@@ -12,8 +12,8 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use tokio::sync::Semaphore;
 
 use super::json::{
-    About, Backup, BackupVersion, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read,
-    ReadBox, Refused, StoredVersion, WAIT_MAX_S, is_cursor,
+    Backup, BackupVersion, BoardPage, Item, MarketInfo, Opened, Posted, ProblemCode, ReadBox,
+    ReadRequest, ReadResponse, RefusalBody, StoredVersion, WAIT_MAX_S, is_cursor,
 };
 use crate::{
     failure::{Failure, NodeRefusal},
@@ -24,18 +24,18 @@ use crate::{
 
 /// How long a call may take, beside the wait of a read. A market may have to fetch a domain's file
 /// first.
-const ANSWER_WITHIN: Duration = Duration::from_secs(15);
+const CALL_TIMEOUT: Duration = Duration::from_secs(15);
 /// Twice what an honest market sends at most.
 const ANSWER_MAX_BYTES: u64 = 8 << 20;
 /// Posts to boxes that are under way, each on a thread. Further ones wait for their turn.
-const POSTS_AT_ONCE: usize = 32;
+const CONCURRENT_POSTS_MAX: usize = 32;
 /// The further time for fetching a backup, which is how long a market goes on sending.
 const BACKUP_WAIT_S: u64 = 70;
 /// The slowest line that is waited for, which is 260 kbit/s.
 const BYTES_PER_MILLISECOND: u64 = 32;
 
 /// The limits at which a market stops taking our posts or boxes, whoever they are for.
-const SILENCING: [&str; 5] = [
+const BLOCKING_LIMITS: [&str; 5] = [
     "frame_bytes_a_day",
     "bytes_a_day",
     "network_bytes_a_day",
@@ -61,7 +61,7 @@ pub enum MarketError {
 impl MarketError {
     /// The failure that a person reads. It repeats none of the market's own text.
     #[must_use]
-    pub fn at(&self, market: &MarketUrl) -> Failure {
+    pub fn to_failure(&self, market: &MarketUrl) -> Failure {
         let market = market.to_string();
         match self {
             Self::NotAllowed => NodeRefusal::MarketNotAllowed { market },
@@ -85,50 +85,51 @@ impl MarketError {
 
 /// A client for one market. Its clones share their connections.
 #[derive(Clone)]
-pub struct Client(Arc<Shared>);
+pub struct MarketClient(Arc<ClientState>);
 
-struct Shared {
+struct ClientState {
     access: MarketAccess,
     /// `None` if the market may not be contacted.
     connection: Option<Box<dyn Connection>>,
     environment: &'static dyn Environment,
-    posts: Semaphore,
+    post_permits: Semaphore,
     /// When the last call ended, and whether a market answered it.
-    last: Mutex<Option<(Instant, bool)>>,
-    /// When the market last refused a call for one of the limits in [`SILENCING`].
-    limit: Mutex<Option<Instant>>,
+    last_call: Mutex<Option<(Instant, bool)>>,
+    /// When the market last refused a call for one of the limits in [`BLOCKING_LIMITS`].
+    limited_at: Mutex<Option<Instant>>,
     lease: Lease,
 }
 
-impl Client {
+impl MarketClient {
     /// Creates a client without contacting the market.
     #[must_use]
     pub fn new(environment: &'static dyn Environment, access: &MarketAccess) -> Self {
-        Self::under(environment, access, Lease::default())
+        Self::with_lease(environment, access, Lease::default())
     }
 
     /// A client whose calls wait for this lease. A node that was replaced must neither post nor
     /// empty the boxes.
-    pub(super) fn under(
+    pub(super) fn with_lease(
         environment: &'static dyn Environment,
         access: &MarketAccess,
         lease: Lease,
     ) -> Self {
-        let connection = route(access, environment).and_then(|route| environment.connect(route));
-        Self(Arc::new(Shared {
+        let connection =
+            choose_route(access, environment).and_then(|route| environment.connect(route));
+        Self(Arc::new(ClientState {
             access: access.clone(),
             connection,
             environment,
-            posts: Semaphore::new(POSTS_AT_ONCE),
-            last: Mutex::default(),
-            limit: Mutex::default(),
+            post_permits: Semaphore::new(CONCURRENT_POSTS_MAX),
+            last_call: Mutex::default(),
+            limited_at: Mutex::default(),
             lease,
         }))
     }
 
     /// Cuts its connections. Every later call of it and its clones fails.
     pub(super) fn shut_down(&self) {
-        self.0.posts.close();
+        self.0.post_permits.close();
         if let Some(connection) = &self.0.connection {
             connection.shut_down();
         }
@@ -142,7 +143,7 @@ impl Client {
     /// Whether the market answered the last call, if that ended within this time.
     #[must_use]
     pub fn answered_within(&self, time: Duration) -> Option<bool> {
-        let (ended_at, answered) = (*locked(&self.0.last))?;
+        let (ended_at, answered) = (*locked(&self.0.last_call))?;
         if ended_at.elapsed() <= time {
             Some(answered)
         } else {
@@ -154,18 +155,19 @@ impl Client {
     /// boxes.
     #[must_use]
     pub fn was_limited_within(&self, time: Duration) -> bool {
-        locked(&self.0.limit).is_some_and(|at| at.elapsed() <= time)
+        locked(&self.0.limited_at).is_some_and(|at| at.elapsed() <= time)
     }
 
-    /// Like [`Client::about`], but a market that takes longer than this counts as unreachable.
-    pub async fn about_within(&self, time: Duration) -> Result<About, MarketError> {
-        let about = self.0.environment.timeout(time, self.about()).await;
-        about.unwrap_or_else(|| self.noted(Err(MarketError::Unreachable)))
+    /// Like [`MarketClient::fetch_info`], but a market that takes longer than this counts as
+    /// unreachable.
+    pub async fn fetch_info_within(&self, time: Duration) -> Result<MarketInfo, MarketError> {
+        let about = self.0.environment.timeout(time, self.fetch_info()).await;
+        about.unwrap_or_else(|| self.record_outcome(Err(MarketError::Unreachable)))
     }
 
     /// Fetches the market's description of itself.
-    pub async fn about(&self) -> Result<About, MarketError> {
-        let about: About = self
+    pub async fn fetch_info(&self) -> Result<MarketInfo, MarketError> {
+        let about: MarketInfo = self
             .call(Method::GET, "market".to_owned(), None, Vec::new(), 0)
             .await?;
         if about.format == 1 {
@@ -176,14 +178,14 @@ impl Client {
     }
 
     /// Opens a box, or renews it.
-    pub async fn open(&self, secret: &BoxSecret) -> Result<Opened, MarketError> {
+    pub async fn open_box(&self, secret: &BoxSecret) -> Result<Opened, MarketError> {
         let path = box_path(secret.name());
         self.call(Method::PUT, path, Some(secret), Vec::new(), 0)
             .await
     }
 
     /// Closes a box, with its wish. One that is not there counts as closed.
-    pub async fn close(&self, secret: &BoxSecret) -> Result<(), MarketError> {
+    pub async fn close_box(&self, secret: &BoxSecret) -> Result<(), MarketError> {
         let path = box_path(secret.name());
         self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
             .await?;
@@ -192,11 +194,11 @@ impl Client {
 
     /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a
     /// frame.
-    pub async fn post(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, MarketError> {
+    pub async fn post_to_box(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, MarketError> {
         let permit = self
             .0
             .environment
-            .timeout(ANSWER_WITHIN, self.0.posts.acquire())
+            .timeout(CALL_TIMEOUT, self.0.post_permits.acquire())
             .await;
         let _permit = permit
             .and_then(Result::ok)
@@ -205,7 +207,7 @@ impl Client {
     }
 
     /// Posts to a board. A wish needs the secret of its open box at this market.
-    pub async fn pin(
+    pub async fn post_to_board(
         &self,
         board: &Board,
         post: Vec<u8>,
@@ -218,16 +220,16 @@ impl Client {
     /// Reads our boxes after their cursors, and waits this long if they have nothing new. Dropping
     /// the future ends the wait at the market too. A crowded market answers at once, so a caller
     /// must pace its reads.
-    pub async fn read(
+    pub async fn read_boxes(
         &self,
         boxes: &[(BoxSecret, Option<String>)],
         wait: Duration,
-    ) -> Result<Mail, MarketError> {
+    ) -> Result<ReadResponse, MarketError> {
         let to_request = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
             secret: HEXLOWER.encode(secret.expose()),
             after: after.clone(),
         };
-        let read = Read {
+        let read = ReadRequest {
             boxes: boxes.iter().map(to_request).collect(),
             wait_s: wait.as_secs().min(WAIT_MAX_S),
         };
@@ -238,7 +240,10 @@ impl Client {
 
     /// Fetches the version of the backup that this secret has. A market that runs an earlier
     /// program knows none.
-    pub async fn backup_version(&self, secret: &BoxSecret) -> Result<BackupVersion, MarketError> {
+    pub async fn fetch_backup_version(
+        &self,
+        secret: &BoxSecret,
+    ) -> Result<BackupVersion, MarketError> {
         let path = backup_path(secret) + "/version";
         match self
             .call(Method::GET, path, Some(secret), Vec::new(), 0)
@@ -276,7 +281,7 @@ impl Client {
     }
 
     /// Fetches a backup, if there is one.
-    pub async fn backup(&self, secret: &BoxSecret) -> Result<Option<Vec<u8>>, MarketError> {
+    pub async fn fetch_backup(&self, secret: &BoxSecret) -> Result<Option<Vec<u8>>, MarketError> {
         let path = backup_path(secret);
         let answer = self
             .call(Method::GET, path, Some(secret), Vec::new(), BACKUP_WAIT_S)
@@ -310,7 +315,7 @@ impl Client {
     }
 
     /// Reads one page of a board.
-    pub async fn board(
+    pub async fn read_board(
         &self,
         board: &Board,
         after: Option<&str>,
@@ -334,19 +339,19 @@ impl Client {
         body: Vec<u8>,
         wait_s: u64,
     ) -> Result<T, MarketError> {
-        if !self.0.lease.held().await || self.0.posts.is_closed() {
+        if !self.0.lease.wait_until_held().await || self.0.post_permits.is_closed() {
             return Err(MarketError::Unreachable);
         }
 
         let connection = self.0.connection.as_ref().ok_or(MarketError::NotAllowed)?;
-        let timeout = ANSWER_WITHIN + Duration::from_secs(wait_s) + time_to_carry(body.len());
+        let timeout = CALL_TIMEOUT + Duration::from_secs(wait_s) + transfer_time(body.len());
         let Ok(request) = self.build_request(method, &path, secret, body) else {
-            return self.noted(Err(MarketError::NotAllowed));
+            return self.record_outcome(Err(MarketError::NotAllowed));
         };
 
         let call = HttpCall {
             request,
-            within: timeout,
+            timeout,
             answer_max_bytes: ANSWER_MAX_BYTES,
             is_long_poll: wait_s > 0,
         };
@@ -354,7 +359,7 @@ impl Client {
             WebError::NotAllowed => MarketError::NotAllowed,
             _ => MarketError::Unreachable,
         });
-        self.noted(answer.and_then(|(status, bytes)| parse_answer(status, &bytes)))
+        self.record_outcome(answer.and_then(|(status, bytes)| parse_answer(status, &bytes)))
     }
 
     fn build_request(
@@ -388,32 +393,32 @@ impl Client {
     }
 
     /// Records what a call's outcome shows about the market, and passes it on.
-    fn noted<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
+    fn record_outcome<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
         let answered = matches!(outcome, Ok(_) | Err(MarketError::Refused { .. }));
-        *locked(&self.0.last) = Some((Instant::now(), answered));
+        *locked(&self.0.last_call) = Some((Instant::now(), answered));
         if let Err(MarketError::Refused {
             code: ProblemCode::Limit,
             limit: Some(name),
         }) = &outcome
-            && SILENCING.contains(&name.as_str())
+            && BLOCKING_LIMITS.contains(&name.as_str())
         {
-            *locked(&self.0.limit) = Some(Instant::now());
+            *locked(&self.0.limited_at) = Some(Instant::now());
         }
         outcome
     }
 }
 
 /// How long a slow line takes for this many bytes.
-pub(super) fn time_to_carry(bytes: usize) -> Duration {
+pub(super) fn transfer_time(bytes: usize) -> Duration {
     Duration::from_millis(bytes as u64 / BYTES_PER_MILLISECOND)
 }
 
 /// How a market is reached, or `None` if it may not be contacted.
-fn route(access: &MarketAccess, environment: &dyn Environment) -> Option<Route> {
+fn choose_route(access: &MarketAccess, environment: &dyn Environment) -> Option<Route> {
     let is_plain_http = access.url.as_str().starts_with("http:");
     match &access.named_by {
         NamedBy::Others if is_plain_http => environment
-            .is_local_trial()
+            .is_served_locally()
             .then_some(Route::Direct(Reach::Any)),
         NamedBy::Others => Some(Route::Direct(Reach::PublicOnly)),
         NamedBy::Us { proxy: None } if is_plain_http => Some(Route::Direct(Reach::Any)),
@@ -427,7 +432,7 @@ fn parse_answer<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, Mar
         return serde_json::from_slice(bytes).map_err(|_| MarketError::NotAMarket);
     }
     Err(match serde_json::from_slice(bytes) {
-        Ok(Refused { error }) => MarketError::Refused {
+        Ok(RefusalBody { error }) => MarketError::Refused {
             code: error.code,
             limit: error.limit,
         },
@@ -443,7 +448,7 @@ fn parse_answer<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, Mar
 impl Item {
     /// The post's bytes, or `None` if the body is not Base64.
     #[must_use]
-    pub fn bytes(&self) -> Option<Vec<u8>> {
+    pub fn decode_body(&self) -> Option<Vec<u8>> {
         BASE64.decode(self.body.as_bytes()).ok()
     }
 }

@@ -13,15 +13,15 @@ mod dials;
 mod limits;
 mod link;
 mod links;
-mod office;
-mod place;
+mod machine;
+mod mailboxes;
+mod messages;
 mod task;
 #[cfg(test)]
 mod tests;
-mod work;
 
 pub use self::{
-    limits::{EVENTS_WAITING, GOODBYE},
+    limits::{PENDING_EVENTS_MAX, SHUTDOWN_TIMEOUT},
+    messages::{LinkCommand, Order},
     task::serve,
-    work::{LinkCommand, Order},
 };

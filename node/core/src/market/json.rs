@@ -42,7 +42,7 @@ pub fn from_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
 
 /// The answer to `GET /v1/market`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct About {
+pub struct MarketInfo {
     /// Always 1.
     pub format: u32,
     pub url: String,
@@ -113,7 +113,7 @@ pub struct Posted {
 /// The body of `POST /v1/read`. It is answered when a box has items or is missing, or after
 /// `wait_s`.
 #[derive(Clone, Serialize, Deserialize)]
-pub struct Read {
+pub struct ReadRequest {
     pub boxes: Vec<ReadBox>,
     #[serde(default)]
     pub wait_s: u64,
@@ -131,7 +131,7 @@ pub struct ReadBox {
 
 /// The answer to `POST /v1/read`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mail {
+pub struct ReadResponse {
     /// Only the boxes that have items. One with more than fit is answered at once by the next read.
     pub boxes: Vec<BoxPage>,
     /// The names of the boxes that are not open here.
@@ -173,7 +173,7 @@ pub struct Item {
 
 /// The body of every refusal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Refused {
+pub struct RefusalBody {
     pub error: Problem,
 }
 
@@ -183,7 +183,7 @@ pub struct Problem {
     pub code: ProblemCode,
     /// An English sentence for developers. Allod never shows it, since a stranger wrote it.
     pub message: String,
-    /// With [`ProblemCode::Limit`], the limit's name in [`About::limits`].
+    /// With [`ProblemCode::Limit`], the limit's name in [`MarketInfo::limits`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<String>,
 }

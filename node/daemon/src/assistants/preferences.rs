@@ -15,7 +15,7 @@ pub trait Preferences: Send + Sync {
 }
 
 /// The preferences that the program has put among the API's extensions.
-pub fn of(api: &Api) -> &Arc<dyn Preferences> {
+pub fn from_api(api: &Api) -> &Arc<dyn Preferences> {
     api.extension()
         .expect("`control::router` makes the API with them")
 }

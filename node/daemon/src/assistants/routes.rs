@@ -4,11 +4,11 @@ use allod_api::{
     AddAgent, AgentAskJson, AgentJson, AskDetailJson, DoneJson, Items, ListAgents, RUNS_HERE,
     RemoveAgent, Time,
 };
-use allod_app::server::{Api, Proved, Reply, Routes};
+use allod_app::server::{Api, PassphraseVerified, Reply, Routes};
 use allod_core::{assistant_folders::socket_path, failure::NodeRefusal, system::locked};
 use allod_crypto::ProtectionKind;
-use allod_home::init::confirm_socket_path;
-use allod_messages::{assistants::text::handed, plain};
+use allod_home::init::check_socket_path;
+use allod_messages::{assistants::text::value_for_assistant, plain};
 use allod_protocol::{
     model::{answer::SOURCE_COMPUTED, limits::PETNAME_MAX_BYTES, refusal::Refusal},
     operations::view,
@@ -20,7 +20,7 @@ use unicode_normalization::UnicodeNormalization;
 
 use super::{
     sockets,
-    tools::{Seen, check_passphrase_is_typed},
+    tools::{ActiveAgents, require_typed_passphrase},
 };
 use crate::HasNode;
 
@@ -41,21 +41,21 @@ pub fn routes() -> Routes {
 }
 
 /// Lists the connected assistants.
-async fn all(api: &Api) -> Reply<Vec<AgentJson>> {
+async fn list_agents(api: &Api) -> Reply<Vec<AgentJson>> {
     // The gate is closed whenever an assistant is connected.
     if !api.node().gate.is_closed() {
         return Ok(Vec::new());
     }
 
     let home = api.home();
-    let active = api.kept::<Seen>();
+    let active = api.state::<ActiveAgents>();
     let program = program_path();
 
     let mut agents = Vec::new();
-    for (agent, petname, since) in api.output(agent::List).await? {
-        let agent_id = AgentId::of(&agent.name);
+    for (agent, petname, since) in api.output(agent::ListAgents).await? {
+        let agent_id = AgentId::from_name(&agent.name);
         let has_called = locked(&active.0).contains(&agent_id);
-        let refusal = check_passphrase_is_typed(api).err();
+        let refusal = require_typed_passphrase(api).err();
 
         agents.push(AgentJson {
             agent: petname,
@@ -90,8 +90,8 @@ fn program_path() -> String {
 }
 
 /// Finds an assistant by its petname or by the id of its relationship.
-async fn named(api: &Api, name: &str) -> Reply<AgentJson> {
-    let found = all(api)
+async fn find_agent(api: &Api, name: &str) -> Reply<AgentJson> {
+    let found = list_agents(api)
         .await?
         .into_iter()
         .find(|agent| agent.agent == name || agent.id == name);
@@ -104,9 +104,9 @@ async fn named(api: &Api, name: &str) -> Reply<AgentJson> {
 }
 
 /// Returns the assistant's details if an assistant made this ask.
-async fn asking(api: &Api, ask: &AskView) -> Reply<Option<AgentAskJson>> {
-    let minutes = agent::wished(ask.at, ask.until).as_secs() / 60;
-    Ok(all(api)
+async fn find_asking_agent(api: &Api, ask: &AskView) -> Reply<Option<AgentAskJson>> {
+    let minutes = agent::requested_duration(ask.at, ask.until).as_secs() / 60;
+    Ok(list_agents(api)
         .await?
         .into_iter()
         .find(|agent| agent.agent == ask.peer)
@@ -118,12 +118,12 @@ async fn asking(api: &Api, ask: &AskView) -> Reply<Option<AgentAskJson>> {
 
 /// Names the assistant that made this ask, if one did, and shows the values as it would get them.
 pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) -> Reply<()> {
-    detail.agent = asking(api, ask).await?;
+    detail.agent = find_asking_agent(api, ask).await?;
     if detail.agent.is_some() {
         // A computed answer holds no text to clean, and keeps its type so that it can be formatted.
         for field in &mut detail.values {
             if field.source != SOURCE_COMPUTED {
-                field.value = handed(&field.value).into();
+                field.value = value_for_assistant(&field.value).into();
             }
         }
     }
@@ -131,7 +131,7 @@ pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) 
 }
 
 /// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
-pub async fn check_unproved_answer(api: &Api, ask: &str) -> Reply<()> {
+pub async fn reject_agent_ask(api: &Api, ask: &str) -> Reply<()> {
     if !api.node().gate.is_closed() {
         return Ok(());
     }
@@ -140,19 +140,19 @@ pub async fn check_unproved_answer(api: &Api, ask: &str) -> Reply<()> {
         ask: ask.to_owned(),
     };
     let (ask, _) = api.output(detail).await?;
-    if asking(api, &ask).await?.is_some() {
+    if find_asking_agent(api, &ask).await?.is_some() {
         return Err(NodeRefusal::AgentGate {}.into());
     }
     Ok(())
 }
 
 async fn agent_list(api: Api, _: ListAgents) -> Reply<Items<AgentJson>> {
-    Ok(Items::all(all(&api).await?))
+    Ok(Items::single_page(list_agents(&api).await?))
 }
 
 async fn agent_add(
     api: Api,
-    proved: Option<Extension<Proved>>,
+    proved: Option<Extension<PassphraseVerified>>,
     request: AddAgent,
 ) -> Reply<AgentJson> {
     let node = api.node();
@@ -161,7 +161,7 @@ async fn agent_add(
         return Err(NodeRefusal::AgentUnprotected {}.into());
     }
 
-    check_passphrase_is_typed(&api)?;
+    require_typed_passphrase(&api)?;
     let runs_at = plain(&request.runs_at).trim().to_owned();
     if !(1..=PETNAME_MAX_BYTES).contains(&runs_at.chars().count()) {
         return Err(NodeRefusal::AgentWhere {
@@ -170,7 +170,7 @@ async fn agent_add(
         .into());
     }
 
-    confirm_socket_path(&socket_path(&node.home, AgentId::of(&name)))?;
+    check_socket_path(&socket_path(&node.home, AgentId::from_name(&name)))?;
     if proved.is_none() {
         return Err(NodeRefusal::AgentGate {}.into());
     }
@@ -183,16 +183,16 @@ async fn agent_add(
     })
     .await?;
 
-    locked(&api.kept::<Seen>().0).remove(&AgentId::of(&name));
+    locked(&api.state::<ActiveAgents>().0).remove(&AgentId::from_name(&name));
     sockets::update(&api)?;
-    named(&api, &name).await
+    find_agent(&api, &name).await
 }
 
 async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<DoneJson> {
-    let agent = named(&api, &name).await?;
+    let agent = find_agent(&api, &name).await?;
     api.run(command::Forget { peer: agent.id }).await?;
 
     sockets::update(&api)?;
-    super::summary::sweep(api).await;
+    super::summary::remove_unused(api).await;
     Ok(DoneJson::done())
 }

@@ -7,9 +7,9 @@ use std::{collections::BTreeMap, fs, sync::Mutex};
 
 use allod_app::server::Api;
 use allod_core::{
-    assistant_folders::{SOCKET, folders, socket_path},
+    assistant_folders::{SOCKET, list_folders, socket_path},
     failure::Failure,
-    system::{locked, reached},
+    system::{locked, wait_for_flag},
 };
 use allod_platform::home::{create_directory, own_user};
 use allod_protocol::sharing::agent::AgentId;
@@ -17,7 +17,7 @@ use tokio::task::AbortHandle;
 
 use crate::{
     HasNode,
-    server::socket::{Pace, Socket, serve},
+    server::socket::{ClientLimits, Socket, serve},
 };
 
 /// Concurrent calls of one assistant. Further calls wait, so that it can't crowd out the person's
@@ -26,7 +26,7 @@ const CONNECTIONS_MAX: usize = 8;
 
 /// The task that serves each assistant's socket.
 #[derive(Default)]
-struct Served(Mutex<BTreeMap<AgentId, AbortHandle>>);
+struct SocketTasks(Mutex<BTreeMap<AgentId, AbortHandle>>);
 
 /// Opens the sockets now, and keeps them in line with the assistants until the node stops.
 pub fn start(api: Api) {
@@ -43,7 +43,7 @@ pub fn start(api: Api) {
         loop {
             tokio::select! {
             Ok(()) = agents.changed() => refresh(),
-                () = reached(stopping.clone()) => break,
+                () = wait_for_flag(stopping.clone()) => break,
             }
         }
     });
@@ -52,7 +52,7 @@ pub fn start(api: Api) {
 /// Opens missing sockets, and removes those that belong to no assistant.
 pub fn update(api: &Api) -> Result<(), Failure> {
     let home = &api.node().home;
-    let tasks = api.kept::<Served>();
+    let tasks = api.state::<SocketTasks>();
     let mut tasks = locked(&tasks.0);
     let agents = api.node().gate.agents.borrow().clone();
 
@@ -64,7 +64,7 @@ pub fn update(api: &Api) -> Result<(), Failure> {
         is_serving
     });
 
-    for folder in folders(home) {
+    for folder in list_folders(home) {
         let is_in_use = agents.iter().any(|id| folder.ends_with(id.short()));
         if !is_in_use {
             let _ = fs::remove_file(folder.join(SOCKET));
@@ -82,10 +82,10 @@ pub fn update(api: &Api) -> Result<(), Failure> {
         let socket = Socket::bind(&socket_path(home, id))?;
 
         let tools = crate::assistants::tools::router(api.clone(), id);
-        let limits = Pace {
+        let limits = ClientLimits {
             connections_max: CONNECTIONS_MAX,
             file_max_bytes: 0,
-            ..Pace::default()
+            ..ClientLimits::default()
         };
         let task = tokio::spawn(serve(socket, own_user(), tools, limits, api.stopping()));
         tasks.insert(id, task.abort_handle());

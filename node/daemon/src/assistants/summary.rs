@@ -10,15 +10,15 @@ use allod_core::failure::Failure;
 use allod_finance::{
     Books,
     contracts::{Contract, Rhythm},
-    sums::{Filter, Flow, Group, Step, Total},
+    sums::{Filter, Flow, GroupBy, PeriodLength, Total},
 };
 use allod_messages::{
-    assistants::text::{VALUE_MAX_CHARS, visible},
+    assistants::text::{VALUE_MAX_CHARS, visible_text},
     locale::Locale,
 };
 use allod_protocol::{
     model::{path::FieldPath, value::Value},
-    sharing::summary::{Renew, Summary},
+    sharing::summary::{RenewSummaries, Summary},
 };
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
@@ -39,57 +39,70 @@ pub struct SweepLock(pub tokio::sync::Mutex<()>);
 
 /// Returns the text of each summary among these paths. There is one even without payments, so that
 /// nothing about an ask depends on them.
-pub async fn texts(api: &Api, paths: &[FieldPath]) -> Result<Vec<(FieldPath, Value)>, Failure> {
+pub async fn render_requested(
+    api: &Api,
+    paths: &[FieldPath],
+) -> Result<Vec<(FieldPath, Value)>, Failure> {
     let requested: Vec<_> = paths
         .iter()
-        .filter_map(|path| Some((path.clone(), Summary::at(path)?)))
+        .filter_map(|path| Some((path.clone(), Summary::from_path(path)?)))
         .collect();
     if requested.is_empty() {
         return Ok(Vec::new());
     }
 
     let books = books::books(api).await?;
-    let locale = preferences::of(api).locale();
+    let locale = preferences::from_api(api).locale();
     Ok(requested
         .into_iter()
-        .map(|(path, summary)| (path, Value::text(text(&locale, &books, summary))))
+        .map(|(path, summary)| (path, Value::text(render_summary(&locale, &books, summary))))
         .collect())
 }
 
 /// Removes the summaries that are neither asked for nor lent.
-pub async fn sweep(api: Api) {
-    let lock = api.kept::<SweepLock>();
+pub async fn remove_unused(api: Api) {
+    let lock = api.state::<SweepLock>();
     let _guard = lock.0.lock().await;
     // This fails while the node is locked or the disk is full, and the next sweep makes up for it.
-    let _ = api.run(Renew(Vec::new())).await;
+    let _ = api.run(RenewSummaries(Vec::new())).await;
 }
 
 /// Writes a summary as one line of at most [`VALUE_MAX_CHARS`] characters.
-fn text(locale: &Locale, books: &Books, summary: Summary) -> String {
+fn render_summary(locale: &Locale, books: &Books, summary: Summary) -> String {
     let today = locale.day_ahead(0);
     let (id, items, month) = match summary {
-        Summary::Regular => ("agent-summary-regular", regular(locale, books), today),
-        Summary::Months => ("agent-summary-months", months(locale, books, today), today),
+        Summary::Regular => (
+            "agent-summary-regular",
+            contract_items(locale, books),
+            today,
+        ),
+        Summary::Months => (
+            "agent-summary-months",
+            month_items(locale, books, today),
+            today,
+        ),
         Summary::Month { year, month } => {
             let first = Date::new(year, month, 1).unwrap_or_default();
             (
                 "agent-summary-month",
-                categories(locale, books, first),
+                category_items(locale, books, first),
                 first,
             )
         }
     };
     let lead = locale.text(msg!(id, day = today.to_string(), month = month_text(month)));
     if items.is_empty() {
-        return visible(&format!("{lead} {}", locale.text("agent-summary-none")));
+        return visible_text(&format!("{lead} {}", locale.text("agent-summary-none")));
     }
 
-    let mut line = visible(&lead);
-    for (index, item) in items.iter().map(|item| visible(item)).enumerate() {
+    let mut line = visible_text(&lead);
+    for (index, item) in items.iter().map(|item| visible_text(item)).enumerate() {
         line.push_str(if index == 0 { " " } else { "; " });
         if line.chars().count() + item.chars().count() + MORE_MAX_CHARS > VALUE_MAX_CHARS {
             return line
-                + &visible(&locale.text(msg!("agent-summary-more", count = items.len() - index)));
+                + &visible_text(
+                    &locale.text(msg!("agent-summary-more", count = items.len() - index)),
+                );
         }
         line.push_str(&item);
     }
@@ -100,17 +113,17 @@ fn month_text(day: Date) -> String {
     format!("{}-{:02}", day.year(), day.month())
 }
 
-fn money(locale: &Locale, total: &Total<'_>) -> String {
+fn format_total(locale: &Locale, total: &Total<'_>) -> String {
     locale.money(total.amount.round_dp(2), total.currency)
 }
 
 /// Describes each regular payment. The most expensive come first, so that only the cheapest can be
 /// left out.
-fn regular(locale: &Locale, books: &Books) -> Vec<String> {
+fn contract_items(locale: &Locale, books: &Books) -> Vec<String> {
     books
         .contracts
         .iter()
-        .sorted_by_cached_key(|contract| Reverse(contract.yearly()))
+        .sorted_by_cached_key(|contract| Reverse(contract.yearly_cost()))
         .map(|contract| describe_contract(locale, contract))
         .collect()
 }
@@ -128,12 +141,12 @@ fn describe_contract(locale: &Locale, contract: &Contract) -> String {
     }
 
     let amount = locale.money(contract.price, &contract.currency);
-    let day = contract.next.to_string();
+    let day = contract.next_day.to_string();
     locale.text(msg!(id, name, amount, every, day))
 }
 
 /// Describes each month that has payments, newest first.
-fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
+fn month_items(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
     let or_zero = |sum: String| if sum.is_empty() { "0".to_owned() } else { sum };
 
     let mut items = Vec::new();
@@ -159,20 +172,23 @@ fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
 
 /// A month's total in each currency, joined by `+`. It is empty if there is no payment.
 fn format_month_total(locale: &Locale, books: &Books, flow: Flow, first_day: Date) -> String {
-    let filter = Filter::of(flow, first_day..=first_day.last_of_month());
-    let totals = books.totals(&filter, Step::Whole, Group::Nothing);
-    totals.iter().map(|total| money(locale, total)).join(" + ")
+    let filter = Filter::new(flow, first_day..=first_day.last_of_month());
+    let totals = books.totals(&filter, PeriodLength::Whole, GroupBy::Nothing);
+    totals
+        .iter()
+        .map(|total| format_total(locale, total))
+        .join(" + ")
 }
 
 /// Describes a month's spending in each category, largest first.
-fn categories(locale: &Locale, books: &Books, first_day: Date) -> Vec<String> {
-    let filter = Filter::of(Flow::Spending, first_day..=first_day.last_of_month());
-    let mut totals = books.totals(&filter, Step::Whole, Group::Category);
+fn category_items(locale: &Locale, books: &Books, first_day: Date) -> Vec<String> {
+    let filter = Filter::new(Flow::Spending, first_day..=first_day.last_of_month());
+    let mut totals = books.totals(&filter, PeriodLength::Whole, GroupBy::Category);
     totals.sort_by_key(|total| Reverse(total.amount));
 
     let name = |total: &Total<'_>| locale.text(format!("insights-group-{}", total.group));
     totals
         .iter()
-        .map(|total| format!("{} {}", name(total), money(locale, total)))
+        .map(|total| format!("{} {}", name(total), format_total(locale, total)))
         .collect()
 }

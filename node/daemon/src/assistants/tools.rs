@@ -11,31 +11,31 @@ use std::{
     time::Duration,
 };
 
-use allod_app::server::{Api, input::Whole};
+use allod_app::server::{Api, input::BufferedBody};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     system::locked,
 };
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use allod_messages::assistants::{
-    denied::{BAD_ARGUMENTS, BAD_FIELDS, Denied, TOO_MANY},
-    text::{FIELDS_MAX, REASON_MAX_CHARS, handed, visible},
+    denied::{BAD_ARGUMENTS, BAD_FIELDS, TOO_MANY, ToolError},
+    text::{FIELDS_MAX, REASON_MAX_CHARS, value_for_assistant, visible_text},
 };
 use allod_platform::desktop::autostart::Autostart;
 use allod_protocol::{
     model::{
         answer::SOURCE_COMPUTED,
-        limits::{AGENT_LOAN, AGENT_LOAN_MAX, SHORT_TEXT_MAX_BYTES},
+        limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX, SHORT_TEXT_MAX_BYTES},
         path::{FieldPath, Path, Selector},
         purpose::Purpose,
         refusal::Code,
     },
     record::SOURCE_TYPED,
     sharing::{
-        agent::{AgentId, Borrowed, Loan, PERSON},
-        summary::Renew,
+        agent::{AgentId, ListAsksAndFields, PERSON, ReadableField},
+        summary::RenewSummaries,
     },
-    step::command::{self, AskState, AskView, Command, Lending, Mode, Why},
+    step::command::{self, AskState, AskView, Command, Lending, Mode, ReadContext},
 };
 use axum::{Extension, Json, Router, extract::State, http::Uri, routing::post};
 use itertools::Itertools;
@@ -51,7 +51,7 @@ const ASKS_LISTED: usize = 10;
 
 /// The assistants that have called since the node started.
 #[derive(Default)]
-pub struct Seen(pub Mutex<BTreeSet<AgentId>>);
+pub struct ActiveAgents(pub Mutex<BTreeSet<AgentId>>);
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -124,25 +124,25 @@ struct Caller {
 /// `POST /ask`, `/lent`, `/read` and `/give_back`, for one assistant.
 pub fn router(api: Api, id: AgentId) -> Router {
     Router::new()
-        .fallback(post(call))
+        .fallback(post(call_tool))
         .with_state(Caller { api, id })
 }
 
-async fn call(
+async fn call_tool(
     State(caller): State<Caller>,
     uri: Uri,
-    Extension(Whole(body)): Extension<Whole>,
-) -> Result<Json<ToolAnswer>, Denied> {
-    check_passphrase_is_typed(&caller.api)?;
-    locked(&caller.api.kept::<Seen>().0).insert(caller.id);
-    summary::sweep(caller.api.clone()).await;
+    Extension(BufferedBody(body)): Extension<BufferedBody>,
+) -> Result<Json<ToolAnswer>, ToolError> {
+    require_typed_passphrase(&caller.api)?;
+    locked(&caller.api.state::<ActiveAgents>().0).insert(caller.id);
+    summary::remove_unused(caller.api.clone()).await;
 
     let answer = match uri.path() {
         "/ask" => caller.ask(serde_json::from_slice(&body)?).await,
-        "/lent" => caller.lent().await,
+        "/lent" => caller.list_lent().await,
         "/read" => caller.read(serde_json::from_slice(&body)?).await,
         "/give_back" => caller.give_back(serde_json::from_slice(&body)?).await,
-        _ => Err(Denied(
+        _ => Err(ToolError(
             Code::NotFound,
             "There is no such tool.",
             "Call ask, lent, read or give_back.",
@@ -158,20 +158,20 @@ impl Caller {
     }
 
     /// Asks the person to lend fields, if the arguments and the rate of asks are within the limits.
-    async fn ask(&self, ask: Ask) -> Result<ToolAnswer, Denied> {
+    async fn ask(&self, ask: Ask) -> Result<ToolAnswer, ToolError> {
         let now = self.api.now();
-        let reason = visible(&ask.reason).trim().to_owned();
-        let duration = ask
-            .minutes
-            .map_or(AGENT_LOAN, |minutes| Duration::from_secs(60) * minutes);
+        let reason = visible_text(&ask.reason).trim().to_owned();
+        let duration = ask.minutes.map_or(AGENT_GRANT_DURATION, |minutes| {
+            Duration::from_secs(60) * minutes
+        });
         if duration.is_zero()
-            || duration > AGENT_LOAN_MAX
+            || duration > AGENT_GRANT_DURATION_MAX
             || !(1..=REASON_MAX_CHARS).contains(&reason.chars().count())
         {
             return Err(BAD_ARGUMENTS);
         }
 
-        let paths = paths(&ask.fields)?;
+        let paths = parse_field_paths(&ask.fields)?;
         let lending = Lending {
             peer: PERSON.to_owned(),
             selectors: paths.iter().cloned().map(Selector::Field).collect(),
@@ -183,17 +183,17 @@ impl Caller {
         };
 
         // Asks come newest first, so the limit is reached if this one is less than an hour old.
-        let (asks, _) = self.run(Borrowed).await?;
+        let (asks, _) = self.run(ListAsksAndFields).await?;
         let oldest_counted = asks.get(ASKS_PER_HOUR - 1);
         if oldest_counted.is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {
             return Err(TOO_MANY);
         }
 
-        let summaries = summary::texts(&self.api, &paths).await?;
-        let sweep_lock = self.api.kept::<summary::SweepLock>();
+        let summaries = summary::render_requested(&self.api, &paths).await?;
+        let sweep_lock = self.api.state::<summary::SweepLock>();
         let _guard = sweep_lock.0.lock().await;
         if !summaries.is_empty() {
-            self.api.run(Renew(summaries)).await?;
+            self.api.run(RenewSummaries(summaries)).await?;
         }
 
         let command = command::Ask {
@@ -209,13 +209,13 @@ impl Caller {
     }
 
     /// Lists the recent and the active asks, and the fields that are lent.
-    async fn lent(&self) -> Result<ToolAnswer, Denied> {
-        let (asks, loans) = self.run(Borrowed).await?;
+    async fn list_lent(&self) -> Result<ToolAnswer, ToolError> {
+        let (asks, loans) = self.run(ListAsksAndFields).await?;
 
         let asks = asks
             .iter()
             .enumerate()
-            .filter(|(index, ask)| *index < ASKS_LISTED || is_running(ask, &loans));
+            .filter(|(index, ask)| *index < ASKS_LISTED || is_active(ask, &loans));
         let asks = asks.map(|(_, ask)| ListedAsk {
             ask: ask.ask.clone(),
             state: ask.state.as_str(),
@@ -223,7 +223,7 @@ impl Caller {
         let fields = loans.iter().map(|loan| LentField {
             field: loan.field.clone(),
             purpose: loan.purpose.as_str().to_owned(),
-            until: loan.until.map(known_time),
+            until: loan.until.map(format_sortable),
         });
 
         Ok(ToolAnswer::Lent {
@@ -233,9 +233,9 @@ impl Caller {
     }
 
     /// Reads fields that are lent to this assistant.
-    async fn read(&self, read: Read) -> Result<ToolAnswer, Denied> {
-        let mut paths = paths(&read.fields)?;
-        let (asks, loans) = self.run(Borrowed).await?;
+    async fn read(&self, read: Read) -> Result<ToolAnswer, ToolError> {
+        let mut paths = parse_field_paths(&read.fields)?;
+        let (asks, loans) = self.run(ListAsksAndFields).await?;
         let find_loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
 
         // Fields that are not lent go first, so the engine refuses them before any other field
@@ -246,7 +246,7 @@ impl Caller {
         for path in paths {
             let why = match find_loan(&path) {
                 Some(loan) => justify_read(loan, &asks),
-                None => Why::default(),
+                None => ReadContext::default(),
             };
             let get = command::Get {
                 paths: vec![Path::Field(path.clone())],
@@ -258,9 +258,9 @@ impl Caller {
 
             for field in fields {
                 values.push(ReadValue {
-                    value: handed(&allod_formats::json::to_json(&field.value)),
+                    value: value_for_assistant(&allod_formats::json::to_json(&field.value)),
                     field: field.path,
-                    at: known_time(field.at),
+                    at: format_sortable(field.at),
                     source,
                 });
             }
@@ -286,18 +286,18 @@ impl Caller {
     }
 
     /// Ends the grant of one ask, or of all. An ask that is still open is withdrawn.
-    async fn give_back(&self, give_back: GiveBack) -> Result<ToolAnswer, Denied> {
-        let (mut asks, loans) = self.run(Borrowed).await?;
+    async fn give_back(&self, give_back: GiveBack) -> Result<ToolAnswer, ToolError> {
+        let (mut asks, loans) = self.run(ListAsksAndFields).await?;
         if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
             asks.retain(|ask| ask.ask.starts_with(&id));
             if asks.len() > 1 {
-                return Err(Denied(
+                return Err(ToolError(
                     Code::Usage,
                     "Several of your asks begin so.",
                     "Give the whole id.",
                 ));
             } else if asks.is_empty() {
-                return Err(Denied(
+                return Err(ToolError(
                     Code::NotFound,
                     "You made no such ask.",
                     "Call lent to see your asks.",
@@ -306,7 +306,7 @@ impl Caller {
         }
 
         let mut fields = BTreeSet::new();
-        for ask in asks.into_iter().filter(|ask| is_running(ask, &loans)) {
+        for ask in asks.into_iter().filter(|ask| is_active(ask, &loans)) {
             fields.extend(
                 loans
                     .iter()
@@ -319,13 +319,13 @@ impl Caller {
             }
         }
 
-        summary::sweep(self.api.clone()).await;
+        summary::remove_unused(self.api.clone()).await;
         Ok(ToolAnswer::GivenBack { given_back: fields })
     }
 }
 
 /// The purpose and the reason that are recorded for a read. They are those of the grant's ask.
-fn justify_read(loan: &Loan, asks: &[AskView]) -> Why {
+fn justify_read(loan: &ReadableField, asks: &[AskView]) -> ReadContext {
     let ask = asks
         .iter()
         .find(|ask| ask.grant.as_ref() == Some(&loan.grant));
@@ -333,14 +333,14 @@ fn justify_read(loan: &Loan, asks: &[AskView]) -> Why {
         .and_then(|ask| ask.reason.as_deref())
         .unwrap_or_default();
     let end = reason.floor_char_boundary(SHORT_TEXT_MAX_BYTES);
-    Why {
+    ReadContext {
         purpose: Some(loan.purpose.clone()),
         reason: reason[..end].to_owned(),
     }
 }
 
 /// Whether an ask still waits for its answer, or its grant is in force.
-fn is_running(ask: &AskView, loans: &[Loan]) -> bool {
+fn is_active(ask: &AskView, loans: &[ReadableField]) -> bool {
     ask.state == AskState::Open
         || loans
             .iter()
@@ -349,28 +349,28 @@ fn is_running(ask: &AskView, loans: &[Loan]) -> bool {
 
 /// Parses the names of single fields, without duplicates. Wildcards and invisible characters are
 /// refused.
-fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
+fn parse_field_paths(fields: &[String]) -> Result<Vec<FieldPath>, ToolError> {
     if !(1..=FIELDS_MAX).contains(&fields.len()) {
         return Err(BAD_FIELDS);
     }
 
     let parse_field = |field: &String| match field.parse() {
-        Ok(Selector::Field(path)) if visible(field) == *field => Ok(path),
+        Ok(Selector::Field(path)) if visible_text(field) == *field => Ok(path),
         _ => Err(BAD_FIELDS),
     };
     fields.iter().unique().map(parse_field).collect()
 }
 
 /// Refuses if the passphrase is known to be where an assistant could read it.
-pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
+pub fn require_typed_passphrase(api: &Api) -> Result<(), Failure> {
     let node = api.node();
-    if preferences::of(api).uses_keyring() {
+    if preferences::from_api(api).uses_keyring() {
         return Err(NodeRefusal::AgentKeyring {}.into());
     }
 
     let service =
         Autostart::for_home(&node.home, &node.settings.node).and_then(|entry| entry.text());
-    if node.gate.from_file.load(Ordering::Relaxed)
+    if node.gate.is_passphrase_from_file.load(Ordering::Relaxed)
         || service.is_some_and(|text| text.contains("--passphrase-file"))
     {
         return Err(NodeRefusal::AgentFile {}.into());

@@ -12,43 +12,43 @@ use allod_core::{
 };
 use allod_protocol::{
     model::refusal::Code,
-    operations::shared::{self, Item, Join, Published, Unpublished, Versions},
+    operations::shared::{self, Item, Join, ListUnpublished, ListVersions, MarkPublished},
 };
 use allod_store::postgres::{
-    COMPANY_PAGE, CURRENT_FOR, CompanyRow, Database, DatabaseError, Look, Shard,
+    COMPANY_PAGE_ROWS, CURRENT_FOR, CompanyPoll, CompanyRow, Database, DatabaseError, Shard,
 };
 use tokio::time::sleep;
 
-use super::{Company, PAUSE, look};
+use super::{Company, POLL_INTERVAL, poll_database};
 use crate::node::Node;
 
 /// The row that shard 0 writes after all that its home had. Until then the table does not show the
 /// company.
 const FOUNDED: &str = "founded";
 /// The pause after a round that failed.
-const RETRY: Duration = Duration::from_millis(500);
+const RETRY_AFTER: Duration = Duration::from_millis(500);
 
 /// The version of each row that this process has dealt with, also of those that it could not adopt.
-type Known = BTreeMap<String, i64>;
+type KnownVersions = BTreeMap<String, i64>;
 
 /// The state that lasts from one round to the next.
 struct Rounds<'a> {
     company: &'a Company,
     node: &'a Node,
     shard: &'a Arc<Shard>,
-    known: Known,
+    known: KnownVersions,
     /// The sum of the known versions.
     version: i64,
 }
 
 /// Runs a round on request, after a local change, and at short intervals. It never returns.
 pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
-    let mut requests = company.asked.subscribe();
-    let mut changed = node.event_buffer.changes.shared();
+    let mut requests = company.rounds_requested.subscribe();
+    let mut changed = node.event_buffer.changes.subscribe_shared_items();
     let known = loop {
-        match join(node, shard.number()).await {
+        match join_company(node, shard.number()).await {
             Ok(known) => break known,
-            Err(_) => sleep(RETRY).await,
+            Err(_) => sleep(RETRY_AFTER).await,
         }
     };
     let mut rounds = Rounds {
@@ -65,7 +65,7 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
         let is_requested = request_number > company.progress.borrow().requests_served;
         has_unpublished |= is_requested || changed.borrow_and_update().has_changed();
 
-        match rounds.one(is_requested, has_unpublished).await {
+        match rounds.run_round(is_requested, has_unpublished).await {
             Ok(Some(version)) => {
                 has_unpublished = false;
                 company.progress.send_modify(|progress| {
@@ -77,14 +77,14 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
             Ok(None) => {}
             Err(failure) => {
                 report_failure(company, failure);
-                sleep(RETRY).await;
+                sleep(RETRY_AFTER).await;
             }
         }
 
         tokio::select! {
             _ = requests.changed() => {}
             _ = changed.changed() => has_unpublished = true,
-            () = sleep(PAUSE * 2) => {}
+            () = sleep(POLL_INTERVAL * 2) => {}
         }
     }
 }
@@ -109,13 +109,13 @@ fn report_failure(company: &Company, failure: Failure) {
 }
 
 /// Makes the engine a shard of the company, and loads the versions of its shared items.
-async fn join(node: &Node, shard: u8) -> Result<Known, Failure> {
+async fn join_company(node: &Node, shard: u8) -> Result<KnownVersions, Failure> {
     while !node.engine.output(Join(shard)).await? {}
 
-    let mut known = Known::new();
+    let mut known = KnownVersions::new();
     let mut after = None;
     loop {
-        let page = node.engine.output(Versions(after)).await?;
+        let page = node.engine.output(ListVersions(after)).await?;
         let Some((last, _)) = page.last() else {
             return Ok(known);
         };
@@ -127,13 +127,13 @@ async fn join(node: &Node, shard: u8) -> Result<Known, Failure> {
 impl Rounds<'_> {
     /// Adopts and publishes all that is due. Returns the company's version, or `None` if it waits
     /// for shard 0.
-    async fn one(
+    async fn run_round(
         &mut self,
         mut needs_poll: bool,
         mut has_unpublished: bool,
     ) -> Result<Option<i64>, Failure> {
         loop {
-            let look = self.look(needs_poll).await?;
+            let look = self.recent_poll(needs_poll).await?;
             if look.version != self.version {
                 self.adopt(look.version < self.version).await?;
             }
@@ -147,9 +147,9 @@ impl Rounds<'_> {
                 return Ok(None);
             }
 
-            self.shard.caught_up(look);
+            self.shard.mark_adopted(look);
             if has_unpublished {
-                let (items, is_all) = self.node.engine.output(Unpublished).await?;
+                let (items, is_all) = self.node.engine.output(ListUnpublished).await?;
                 if items.is_empty() && is_founded {
                     return Ok(Some(look.version.max(self.version)));
                 }
@@ -166,16 +166,16 @@ impl Rounds<'_> {
     }
 
     /// Returns what the shard last read from the database, and polls first if that is stale.
-    async fn look(&self, is_forced: bool) -> Result<Look, Failure> {
-        let is_fresh = |last: &Look| {
+    async fn recent_poll(&self, is_forced: bool) -> Result<CompanyPoll, Failure> {
+        let is_fresh = |last: &CompanyPoll| {
             !is_forced && last.version >= self.version && last.age() < CURRENT_FOR * 2 / 3
         };
-        if !self.shard.last_look().as_ref().is_some_and(is_fresh) {
-            look(self.shard).await?;
+        if !self.shard.last_poll().as_ref().is_some_and(is_fresh) {
+            poll_database(self.shard).await?;
         }
         Ok(self
             .shard
-            .last_look()
+            .last_poll()
             .ok_or(NodeRefusal::CompanyUnread {})?)
     }
 
@@ -184,7 +184,8 @@ impl Rounds<'_> {
     async fn adopt(&mut self, is_rolled_back: bool) -> Result<(), Failure> {
         let database = Arc::clone(self.shard.database());
         let known = self.known.clone();
-        let (known, items) = blocking(move || Ok(read(&database, known, is_rolled_back)?)).await?;
+        let (known, items) =
+            blocking(move || Ok(read_changed_rows(&database, known, is_rolled_back)?)).await?;
         if is_rolled_back {
             tracing::warn!(
                 "the company's shared rows are older than this shard's, and are published again"
@@ -192,13 +193,15 @@ impl Rounds<'_> {
         }
 
         let mut skipped = 0;
-        for step in shared::in_steps(items) {
+        for step in shared::split_into_steps(items) {
             let adopted = self.node.engine.output(step).await?;
             skipped += adopted.skipped;
             self.company.progress.send_modify(|progress| {
                 for name in adopted.lost {
-                    progress.losses += 1;
-                    progress.lost.insert(name, progress.losses);
+                    progress.conflict_count += 1;
+                    progress
+                        .last_conflicts
+                        .insert(name, progress.conflict_count);
                 }
             });
         }
@@ -239,7 +242,7 @@ impl Rounds<'_> {
             }
         }
 
-        self.node.engine.run(Published(written)).await?;
+        self.node.engine.run(MarkPublished(written)).await?;
         self.known.extend(versions);
         self.version = self.known.values().sum();
         Ok(!are_written.contains(&false))
@@ -248,11 +251,11 @@ impl Rounds<'_> {
 
 /// Reads the rows that differ from the known ones, and returns them with the updated versions.
 /// After a rollback it reads all rows, and a known row that is gone comes as version 0.
-fn read(
+fn read_changed_rows(
     database: &Database,
-    mut known: Known,
+    mut known: KnownVersions,
     is_rolled_back: bool,
-) -> Result<(Known, Vec<Item>), DatabaseError> {
+) -> Result<(KnownVersions, Vec<Item>), DatabaseError> {
     let mut rows = BTreeMap::new();
     if is_rolled_back {
         for name in std::mem::take(&mut known).into_keys() {
@@ -261,8 +264,8 @@ fn read(
     }
 
     loop {
-        let page = database.company_rows(&known)?;
-        let is_last = page.len() < COMPANY_PAGE;
+        let page = database.load_company_rows(&known)?;
+        let is_last = page.len() < COMPANY_PAGE_ROWS;
         for CompanyRow {
             name,
             version,

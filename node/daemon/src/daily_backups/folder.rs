@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use allod_core::disk_space::Space;
+use allod_core::disk_space::DiskSpace;
 use allod_formats::time_text::{from_jiff, to_jiff};
 use allod_home::backup::BackupFile;
 use allod_protocol::model::time::Timestamp;
@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 pub const DAY: Duration = Duration::from_secs(86_400);
 /// The time in a file's name, in UTC.
-const TIME: &str = "%Y-%m-%d-%H%M%S";
+const TIME_FORMAT: &str = "%Y-%m-%d-%H%M%S";
 
 /// Where backups go, and for how long they stay.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
@@ -38,7 +38,7 @@ pub struct SavedBackup {
 
 impl Folder {
     /// Our backups, newest first.
-    pub fn saved(&self) -> io::Result<Vec<SavedBackup>> {
+    pub fn list_backups(&self) -> io::Result<Vec<SavedBackup>> {
         let mut backups = Vec::new();
         for entry in fs::read_dir(&self.path)? {
             let entry = entry?;
@@ -60,12 +60,12 @@ impl Folder {
     fn parse_file_name(&self, name: &str) -> Option<Timestamp> {
         let suffix = format!("-{:08x}.backup", self.mark);
         let time = name.strip_prefix("allod-")?.strip_suffix(&suffix)?;
-        let time = jiff::civil::DateTime::strptime(TIME, time).ok()?;
+        let time = jiff::civil::DateTime::strptime(TIME_FORMAT, time).ok()?;
         from_jiff(jiff::tz::TimeZone::UTC.to_timestamp(time).ok()?)
     }
 
     /// The time from which a backup is removed.
-    pub fn kept_until(&self, saved: &SavedBackup) -> Timestamp {
+    pub fn expires_at(&self, saved: &SavedBackup) -> Timestamp {
         saved.at.after(DAY * u32::from(self.keep_days))
     }
 
@@ -73,8 +73,8 @@ impl Folder {
     pub fn save(&self, mut backup: BackupFile, home: &Path) -> io::Result<()> {
         // A kill leaves this file behind, and the next backup replaces it.
         let partial_path = self.path.join(format!(".allod-{:08x}.part", self.mark));
-        remove(&partial_path)?;
-        if !Space::fits(&self.path, backup.size_bytes, home) {
+        remove_if_present(&partial_path)?;
+        if !DiskSpace::has_room_for(&self.path, backup.size_bytes, home) {
             return Err(io::ErrorKind::StorageFull.into());
         }
 
@@ -89,11 +89,17 @@ impl Folder {
         io::copy(&mut backup.file, &mut file)?;
 
         let replaces_existing = true;
-        allod_platform::home::persist(file, &self.file(backup.about.at)?, replaces_existing)
+        allod_platform::home::persist(
+            file,
+            &self.backup_path(backup.metadata.created_at)?,
+            replaces_existing,
+        )
     }
 
-    fn file(&self, at: Timestamp) -> io::Result<PathBuf> {
-        let time = to_jiff(at).ok_or(io::ErrorKind::Other)?.strftime(TIME);
+    fn backup_path(&self, at: Timestamp) -> io::Result<PathBuf> {
+        let time = to_jiff(at)
+            .ok_or(io::ErrorKind::Other)?
+            .strftime(TIME_FORMAT);
         Ok(self
             .path
             .join(format!("allod-{time}-{:08x}.backup", self.mark)))
@@ -102,16 +108,16 @@ impl Folder {
     /// Removes the backups that are too old or too many. The newest always stays, and so does the
     /// newest that is not dated in the future.
     pub fn prune(&self, now: Timestamp) -> io::Result<()> {
-        let backups = self.saved()?;
+        let backups = self.list_backups()?;
         let newest = backups
             .iter()
             .position(|backup| backup.at <= now)
             .unwrap_or(0);
         for (index, backup) in backups.iter().enumerate() {
             let is_surplus = index >= usize::from(self.keep_days);
-            let is_expired = self.kept_until(backup) <= now;
+            let is_expired = self.expires_at(backup) <= now;
             if index != newest && (is_surplus || is_expired) {
-                remove(&backup.file)?;
+                remove_if_present(&backup.file)?;
             }
         }
         Ok(())
@@ -120,11 +126,11 @@ impl Folder {
     /// Whether no backup was made in the last day.
     pub fn is_due(&self, now: Timestamp) -> io::Result<bool> {
         let is_recent = |backup: &SavedBackup| backup.at <= now && now.since(backup.at) < DAY;
-        Ok(!self.saved()?.iter().any(is_recent))
+        Ok(!self.list_backups()?.iter().any(is_recent))
     }
 }
 
-fn remove(file: &Path) -> io::Result<()> {
+fn remove_if_present(file: &Path) -> io::Result<()> {
     match fs::remove_file(file) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         result => result,
@@ -146,14 +152,14 @@ mod tests {
             mark,
         };
         days.into_iter()
-            .for_each(|number| fs::write(folder.file(day(number)).unwrap(), "").unwrap());
+            .for_each(|number| fs::write(folder.backup_path(day(number)).unwrap(), "").unwrap());
         folder
     }
 
     fn days_after_pruning(folder: &Folder, today: u32) -> Vec<u64> {
         folder.prune(day(today)).unwrap();
         folder
-            .saved()
+            .list_backups()
             .unwrap()
             .iter()
             .map(|saved| saved.at.day() - day(0).day())
@@ -179,7 +185,7 @@ mod tests {
             .map(|name| place.path().join(name));
         own.iter().for_each(|file| fs::write(file, "").unwrap());
         assert_eq!(days_after_pruning(&ours, 9), [9]);
-        assert!(theirs.saved().unwrap().len() == 2 && own.iter().all(|file| file.exists()));
+        assert!(theirs.list_backups().unwrap().len() == 2 && own.iter().all(|file| file.exists()));
     }
 
     #[test]

@@ -23,7 +23,7 @@ use rand_core::Rng;
 
 use super::{
     folder::{DAY, Folder, SavedBackup},
-    schedule::{self, Schedule, Work},
+    schedule::{self, BackupState, Schedule},
 };
 use crate::HasNode;
 
@@ -33,7 +33,7 @@ pub fn routes() -> Routes {
 }
 
 async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
-    let schedule: Schedule = api.row().await?;
+    let schedule: Schedule = api.load_row().await?;
     let holds_lent = api.is_company();
     let market = market_backup(api.clone(), ShowMarketBackup::new()).await?;
     let uses_market = market.market.is_some() || !market.deleting.is_empty();
@@ -45,7 +45,7 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
         ..BackupsJson::default()
     };
 
-    let Some(folder) = schedule.folder(&api).cloned() else {
+    let Some(folder) = schedule.active_folder(&api).cloned() else {
         // If backups were not stopped, this folder was chosen before the home was restored.
         let inherited = if schedule.last_saved.is_some() {
             schedule.chosen
@@ -59,7 +59,7 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     };
 
     shown.holds_until = schedule::holds_until(&api).await.map(Time);
-    shown.problem = locked(&api.kept::<Work>().failure).clone();
+    shown.problem = locked(&api.state::<BackupState>().failure).clone();
     let home = api.home().to_owned();
     blocking(move || Ok(with_folder_contents(shown, &folder, &home))).await
 }
@@ -69,43 +69,45 @@ fn with_folder_contents(mut shown: BackupsJson, folder: &Folder, home: &Path) ->
     let to_json = |backup: SavedBackup| BackupFileJson {
         file: backup.file.display().to_string(),
         at: Time(backup.at),
-        until: Time(folder.kept_until(&backup)),
+        until: Time(folder.expires_at(&backup)),
     };
-    match folder.saved() {
+    match folder.list_backups() {
         Ok(backups) => shown.files = backups.into_iter().map(to_json).collect(),
         Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
     }
 
     shown.folder = Some(folder.path.display().to_string());
     shown.keep = Some(folder.keep_days);
-    shown.same_disk = disk::is_same(&folder.path, home);
+    shown.same_disk = disk::is_same_disk(&folder.path, home);
     shown
 }
 
 /// Checks for `doctor` that there is a recent backup. A home that was set up today has none yet,
 /// which is reported but passes.
-pub async fn examine(api: &Api) -> Option<Check> {
+pub async fn check_backups(api: &Api) -> Option<Check> {
     if api.node().shard.is_some() {
         return None;
     }
 
-    let last = api.row::<Schedule>().await.ok()?.last;
+    let last = api.load_row::<Schedule>().await.ok()?.last;
     let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
         return Some(
-            Check::bad("backup", "node-backup-folder")
-                .text("folder", folder)
-                .text("why", why),
+            Check::problem("backup", "node-backup-folder")
+                .with_text("folder", folder)
+                .with_text("why", why),
         );
     }
 
-    if let Some(backup) = shown.market.filter(MarketBackupJson::is_kept_up) {
+    if let Some(backup) = shown.market.filter(MarketBackupJson::is_healthy) {
         let id = if backup.state == MarketBackupState::Current {
             "doctor-backup-market"
         } else {
             "doctor-backup-pending"
         };
-        return Some(Check::ok("backup", id).text("market", backup.market.unwrap_or_default()));
+        return Some(
+            Check::passed("backup", id).with_text("market", backup.market.unwrap_or_default()),
+        );
     }
 
     let settings_modified = api
@@ -156,19 +158,19 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
         return Err(refused("inside"));
     }
 
-    api.to_its_end(|api: Api| async move { choose_folder(&api, path, keep_days).await })
+    api.run_to_completion(|api: Api| async move { choose_folder(&api, path, keep_days).await })
         .await?;
     backups_show(api, ShowBackups::new()).await
 }
 
 /// Saves a first backup in the folder, and only then makes it the folder for daily backups.
 async fn choose_folder(api: &Api, path: PathBuf, keep_days: u8) -> Result<(), Failure> {
-    let work = api.kept::<Work>();
-    let _guard = work.turn.lock().await;
-    let former = api.row::<Schedule>().await?;
+    let work = api.state::<BackupState>();
+    let _guard = work.folder_lock.lock().await;
+    let former = api.load_row::<Schedule>().await?;
 
     // The mark stays, so that a folder that is chosen again is pruned of its older backups.
-    let mark = former.chosen_here(api).map(|folder| folder.mark);
+    let mark = former.own_folder(api).map(|folder| folder.mark);
     let folder = Folder {
         path,
         keep_days,
@@ -176,7 +178,7 @@ async fn choose_folder(api: &Api, path: PathBuf, keep_days: u8) -> Result<(), Fa
     };
     let at = schedule::save(api, &folder)
         .await
-        .inspect_err(|_| schedule::remember(api, None))?;
+        .inspect_err(|_| schedule::record_problem(api, None))?;
 
     let file = schedule::mark_file(api);
     let mark = folder.mark.to_be_bytes();
@@ -190,12 +192,12 @@ async fn choose_folder(api: &Api, path: PathBuf, keep_days: u8) -> Result<(), Fa
     };
     api.change_row(move |row| *row = chosen).await?;
     schedule::wake(api);
-    schedule::in_folder(api, &folder, move |folder| folder.prune(at)).await
+    schedule::with_folder(api, &folder, move |folder| folder.prune(at)).await
 }
 
 async fn backups_stop(api: Api, _: StopBackups) -> Reply<BackupsJson> {
-    let work = api.kept::<Work>();
-    let _guard = work.turn.lock().await;
+    let work = api.state::<BackupState>();
+    let _guard = work.folder_lock.lock().await;
     // The folder's mark is kept, or its backups would never be pruned if it were chosen again.
     api.change_row(|row: &mut Schedule| row.last_saved = None)
         .await?;

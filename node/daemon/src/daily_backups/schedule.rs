@@ -7,7 +7,7 @@ use std::{
     time::Duration,
 };
 
-use allod_app::server::{Api, rows::Row};
+use allod_app::server::{Api, rows::SingletonRow};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
@@ -22,7 +22,7 @@ use super::folder::Folder;
 use crate::HasNode;
 
 /// The pause between two checks of the folder, which may be on a disk that is not always connected.
-const PAUSE: Duration = Duration::from_secs(600);
+const CHECK_INTERVAL: Duration = Duration::from_secs(600);
 
 /// Where daily backups go, and when the last was made. It is a sealed row, so a program that can
 /// only write files cannot send the backups elsewhere.
@@ -38,15 +38,15 @@ pub struct Schedule {
 
 impl Coded for Schedule {}
 
-impl Row for Schedule {
+impl SingletonRow for Schedule {
     const NAME: &'static str = "backups";
 }
 
 impl Schedule {
     /// The folder for daily backups, unless they are stopped.
-    pub fn folder(&self, api: &Api) -> Option<&Folder> {
+    pub fn active_folder(&self, api: &Api) -> Option<&Folder> {
         if self.last_saved.is_some() {
-            self.chosen_here(api)
+            self.own_folder(api)
         } else {
             None
         }
@@ -55,7 +55,7 @@ impl Schedule {
     /// The folder, unless this home was restored since it was chosen. A restored home must leave
     /// the folder alone: the person may still need another of its backups, and the first home may
     /// still use it. The homes of a shard are one, since only its writer saves.
-    pub fn chosen_here(&self, api: &Api) -> Option<&Folder> {
+    pub fn own_folder(&self, api: &Api) -> Option<&Folder> {
         let is_marked = |folder: &Folder| {
             fs::read(mark_file(api)).is_ok_and(|mark| mark == folder.mark.to_be_bytes())
         };
@@ -72,10 +72,10 @@ pub fn mark_file(api: &Api) -> PathBuf {
 
 /// What the routes share with the background work.
 #[derive(Default)]
-pub struct Work {
-    pub woken: Notify,
+pub struct BackupState {
+    pub wakeup: Notify,
     /// Held while the folder is written to or chosen.
-    pub turn: tokio::sync::Mutex<()>,
+    pub folder_lock: tokio::sync::Mutex<()>,
     /// Why the last attempt failed.
     pub failure: Mutex<Option<String>>,
 }
@@ -89,14 +89,14 @@ impl Default for Permits {
 }
 
 /// Allows one more backup, which counts as under way until the permit is dropped.
-pub(crate) fn permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefusal> {
-    Arc::clone(&api.kept::<Permits>().0)
+pub(crate) fn acquire_permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefusal> {
+    Arc::clone(&api.state::<Permits>().0)
         .try_acquire_owned()
         .map_err(|_| NodeRefusal::BackupUnderWay {})
 }
 
 /// Notes that the person has received a whole backup.
-pub async fn note(api: &Api, at: Timestamp) -> Result<(), Failure> {
+pub async fn record_download(api: &Api, at: Timestamp) -> Result<(), Failure> {
     api.change_row(move |schedule: &mut Schedule| schedule.last = Some(at))
         .await
         .map(drop)
@@ -104,29 +104,31 @@ pub async fn note(api: &Api, at: Timestamp) -> Result<(), Failure> {
 
 /// The time until which a backup in the folder may hold what is removed now.
 pub async fn holds_until(api: &Api) -> Option<Timestamp> {
-    let schedule: Schedule = api.row().await.ok()?;
-    let days = u32::from(schedule.folder(api)?.keep_days);
+    let schedule: Schedule = api.load_row().await.ok()?;
+    let days = u32::from(schedule.active_folder(api)?.keep_days);
     let expires_at = schedule.last_saved?.after(super::folder::DAY * days);
     Some(expires_at.max(api.now()))
 }
 
 /// Makes a backup each day, until the node stops.
-pub async fn keep_saving(api: Api) {
-    let state = api.kept::<Work>();
+pub async fn run_daily_backups(api: Api) {
+    let state = api.state::<BackupState>();
     let saving = async {
         loop {
-            let guard = state.turn.lock().await;
+            let guard = state.folder_lock.lock().await;
             // A locked node can't read its row, and looks again later.
-            let schedule = api.row::<Schedule>().await.ok();
-            let folder = schedule.as_ref().and_then(|schedule| schedule.folder(&api));
+            let schedule = api.load_row::<Schedule>().await.ok();
+            let folder = schedule
+                .as_ref()
+                .and_then(|schedule| schedule.active_folder(&api));
             if let Some(folder) = folder {
-                let _ = visit(&api, folder).await;
+                let _ = save_and_prune(&api, folder).await;
             }
 
             drop(guard);
             tokio::select! {
-                () = state.woken.notified() => {}
-                () = tokio::time::sleep(PAUSE), if schedule.is_none() || folder.is_some() => {}
+                () = state.wakeup.notified() => {}
+                () = tokio::time::sleep(CHECK_INTERVAL), if schedule.is_none() || folder.is_some() => {}
             }
         }
     };
@@ -135,15 +137,15 @@ pub async fn keep_saving(api: Api) {
 
 /// Has the folder checked now, as after unlocking.
 pub fn wake(api: &Api) {
-    api.kept::<Work>().woken.notify_one();
+    api.state::<BackupState>().wakeup.notify_one();
 }
 
 /// Saves a backup if one is due, and removes the expired ones.
-async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
+async fn save_and_prune(api: &Api, folder: &Folder) -> Result<(), Failure> {
     let at = api.now();
-    if in_folder(api, folder, move |folder| folder.is_due(at)).await? {
+    if with_folder(api, folder, move |folder| folder.is_due(at)).await? {
         // Expired backups go even if no new one can be saved, and they may be what fills the disk.
-        let _ = in_folder(api, folder, move |folder| folder.prune(at)).await;
+        let _ = with_folder(api, folder, move |folder| folder.prune(at)).await;
         // A removal during the saving, or after a kill in it, has to count this backup already.
         let _ = api
             .change_row(move |row: &mut Schedule| row.last_saved = Some(at))
@@ -157,24 +159,24 @@ async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
     }
 
     let at = api.now();
-    in_folder(api, folder, move |folder| folder.prune(at)).await
+    with_folder(api, folder, move |folder| folder.prune(at)).await
 }
 
 /// Saves a backup of this moment, and returns its time.
 pub async fn save(api: &Api, folder: &Folder) -> Result<Timestamp, Failure> {
-    let _permit = permit(api)?;
+    let _permit = acquire_permit(api)?;
     let backup = api.node().backup().await;
     let home = api.home().to_owned();
-    let backup = backup.inspect_err(|_| remember(api, Some("failed")))?;
-    let at = backup.about.at;
-    in_folder(api, folder, move |folder| {
+    let backup = backup.inspect_err(|_| record_problem(api, Some("failed")))?;
+    let at = backup.metadata.created_at;
+    with_folder(api, folder, move |folder| {
         folder.save(backup, &home).map(|()| at)
     })
     .await
 }
 
 /// Runs work on the folder's files, and remembers how it ended.
-pub async fn in_folder<T: Send + 'static>(
+pub async fn with_folder<T: Send + 'static>(
     api: &Api,
     folder: &Folder,
     work: impl FnOnce(&Folder) -> io::Result<T> + Send + 'static,
@@ -183,7 +185,7 @@ pub async fn in_folder<T: Send + 'static>(
     let result = blocking(move || Ok(work(&owned_folder))).await?;
 
     let problem = result.as_ref().err().map(classify_error);
-    remember(api, problem);
+    record_problem(api, problem);
     result.map_err(|_| {
         let folder = folder.path.display().to_string();
         let why = problem.unwrap_or_default().to_owned();
@@ -203,6 +205,6 @@ fn classify_error(error: &io::Error) -> &'static str {
 }
 
 /// Records why the last attempt failed, or with `None` that it succeeded.
-pub fn remember(api: &Api, why: Option<&str>) {
-    *locked(&api.kept::<Work>().failure) = why.map(str::to_owned);
+pub fn record_problem(api: &Api, why: Option<&str>) {
+    *locked(&api.state::<BackupState>().failure) = why.map(str::to_owned);
 }

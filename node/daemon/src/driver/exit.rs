@@ -2,7 +2,7 @@
 
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    lease::Ended,
+    lease::ShardEnd,
 };
 use allod_protocol::{model::refusal::Refusal, step::store::StoreFault};
 
@@ -16,7 +16,7 @@ pub enum ThreadExit {
     /// The vault's file could not be replaced.
     Vault(Failure),
     /// The node has lost its shard, or has given it up.
-    Shard(Ended),
+    Shard(ShardEnd),
     /// A step panicked, because an invariant was broken.
     Engine(String),
     /// The network task has ended.
@@ -25,12 +25,12 @@ pub enum ThreadExit {
 
 impl ThreadExit {
     /// The failure for a command that the engine has handled, whose commit may have happened.
-    pub(super) fn after_handling(&self) -> Failure {
+    pub(super) fn failure_after_handling(&self) -> Failure {
         let cause = match self {
             Self::Store(StoreFault::Full) => "full",
             Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => "other",
             Self::Shard(_) => "shard",
-            _ => return self.last_word(),
+            _ => return self.to_failure(),
         };
         NodeRefusal::OutcomeUnknown {
             cause: cause.to_owned(),
@@ -39,7 +39,7 @@ impl ThreadExit {
     }
 
     /// The failure for an order that changed no row.
-    pub(super) fn last_word(&self) -> Failure {
+    pub(super) fn to_failure(&self) -> Failure {
         match self {
             Self::Store(StoreFault::Full) => Refusal::DiskFull {}.into(),
             Self::Store(StoreFault::Damaged { .. }) => Refusal::Damaged {}.into(),

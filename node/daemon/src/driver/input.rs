@@ -3,12 +3,12 @@
 
 use std::time::Duration;
 
-use allod_core::limits::ROOM_LOOKED_AT;
+use allod_core::limits::DISK_CHECK_INTERVAL;
 use allod_network::NetworkEvent;
 use allod_platform::process;
-use allod_protocol::step::{event::Event, store::Counted};
+use allod_protocol::step::{event::Event, store::CheckProgress};
 
-use super::Running;
+use super::EngineThread;
 use crate::handle::Order;
 
 /// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
@@ -19,7 +19,7 @@ const COURIER_WAITING_BYTES: usize = 32 << 20;
 const BEHIND_PAUSE: Duration = Duration::from_millis(50);
 /// After these idle times, freed memory is returned to the system. The second comes after the
 /// network's caches expire, which takes a minute.
-const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
+const TRIM_MEMORY_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
 
 /// What the thread handles next.
 pub(super) enum Input {
@@ -30,24 +30,24 @@ pub(super) enum Input {
     /// There is no input, but background work is due.
     Idle,
     /// All handles are dropped, so no order can come.
-    NobodyLeft,
+    OrdersClosed,
     NetworkGone,
 }
 
-impl Running {
+impl EngineThread {
     /// The next queued input, without blocking.
-    pub(super) fn waiting(&mut self) -> Option<Input> {
+    pub(super) fn try_next_input(&mut self) -> Option<Input> {
         // Nothing may pass a deferred input, or a link would end or speak before it began.
         if self.deferred.is_some() || self.is_behind() {
             return self.orders.try_recv().ok().map(Input::Order);
         }
 
         for _ in 0..3 {
-            self.source = (self.source + 1) % 3;
-            let input = match self.source {
+            self.last_source = (self.last_source + 1) % 3;
+            let input = match self.last_source {
                 0 => self.orders.try_recv().ok().map(Input::Order),
-                1 => self.waiting_from_network().map(Input::Network),
-                _ => self.waiting_from_courier().map(Input::Courier),
+                1 => self.try_next_network_event().map(Input::Network),
+                _ => self.try_next_courier_event().map(Input::Courier),
             };
             if input.is_some() {
                 return input;
@@ -56,24 +56,25 @@ impl Running {
         None
     }
 
-    fn waiting_from_network(&mut self) -> Option<NetworkEvent> {
+    fn try_next_network_event(&mut self) -> Option<NetworkEvent> {
         // The network's own windows and budgets bound the size of its events.
-        while self.turns.has_room(usize::MAX)
+        while self.network_queue.has_capacity(usize::MAX)
             && let Ok(event) = self.driver.network.try_recv()
         {
-            self.turns.push(self.driver.bridge.arrival(&event), event);
+            self.network_queue
+                .push(self.driver.bridge.classify_network_event(&event), event);
         }
-        self.turns.pop()
+        self.network_queue.pop()
     }
 
-    fn waiting_from_courier(&mut self) -> Option<Event> {
-        while self.courier_turns.has_room(COURIER_WAITING_BYTES)
-            && let Some(event) = self.driver.bridge.waiting_from_courier()
+    fn try_next_courier_event(&mut self) -> Option<Event> {
+        while self.courier_queue.has_capacity(COURIER_WAITING_BYTES)
+            && let Some(event) = self.driver.bridge.try_recv_from_courier()
         {
-            self.courier_turns
-                .push(self.driver.bridge.courier_arrival(&event), event);
+            self.courier_queue
+                .push(self.driver.bridge.classify_courier_event(&event), event);
         }
-        self.courier_turns.pop()
+        self.courier_queue.pop()
     }
 
     /// Whether this shard lacks some of what its company shares.
@@ -83,11 +84,11 @@ impl Running {
 
     /// Waits for an input. A shard that is behind takes only orders, since it could otherwise
     /// confirm a purge without a system that was added meanwhile.
-    pub(super) fn next_allowed(&mut self) -> Input {
+    pub(super) fn next_allowed_input(&mut self) -> Input {
         if !self.is_behind() {
             let input = match self.deferred.take() {
                 Some(input) => *input,
-                None => self.wait(),
+                None => self.wait_for_input(),
             };
             if matches!(input, Input::Order(_)) || !self.is_behind() {
                 return input;
@@ -100,13 +101,13 @@ impl Running {
             .block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
         match order {
             Ok(Some(order)) => Input::Order(order),
-            Ok(None) => Input::NobodyLeft,
+            Ok(None) => Input::OrdersClosed,
             Err(_timeout) => Input::Idle,
         }
     }
 
     /// Sleeps until an input arrives or work is due.
-    fn wait(&mut self) -> Input {
+    fn wait_for_input(&mut self) -> Input {
         loop {
             // This comes first, so that due work advances by one step in each batch under any load.
             let wake_in = self
@@ -116,20 +117,20 @@ impl Running {
             if wake_in == Some(Duration::ZERO) {
                 return Input::Tick;
             }
-            if let Some(input) = self.waiting() {
-                self.stir();
+            if let Some(input) = self.try_next_input() {
+                self.reset_idle_timer();
                 return input;
             }
-            if self.counted == Counted::SoFar || !self.snapshots.is_empty() {
+            if self.counted == CheckProgress::Unfinished || !self.snapshots.is_empty() {
                 return Input::Idle;
             }
 
-            let disk_check_in = if self.driver.room.is_short() {
-                ROOM_LOOKED_AT
+            let disk_check_in = if self.driver.disk_watch.is_low() {
+                DISK_CHECK_INTERVAL
             } else {
                 SLEEP_MAX
             };
-            let sleep = sleep_for(wake_in, self.rest_in(), disk_check_in);
+            let sleep = sleep_duration(wake_in, self.trim_memory_if_idle(), disk_check_in);
             let Self {
                 orders,
                 driver,
@@ -139,11 +140,11 @@ impl Running {
 
             let input = runtime.block_on(async {
                 tokio::select! {
-                    order = orders.recv() => Some(order.map_or(Input::NobodyLeft, Input::Order)),
+                    order = orders.recv() => Some(order.map_or(Input::OrdersClosed, Input::Order)),
                     event = driver.network.recv() => {
                         Some(event.map_or(Input::NetworkGone, Input::Network))
                     }
-                    event = driver.bridge.next_from_courier() => {
+                    event = driver.bridge.recv_from_courier() => {
                         Some(event.map_or(Input::NetworkGone, Input::Courier))
                     }
                     () = tokio::time::sleep(sleep) => None,
@@ -151,40 +152,49 @@ impl Running {
             });
 
             if let Some(input) = input {
-                self.stir();
+                self.reset_idle_timer();
                 return input;
             }
-            if self.driver.room.is_short() {
+            if self.driver.disk_watch.is_low() {
                 return Input::Idle;
             }
         }
     }
 
-    fn stir(&mut self) {
-        self.stirred = self.driver.clock.now().running;
-        self.rests = 0;
+    fn reset_idle_timer(&mut self) {
+        self.last_input_at = self.driver.clock.now().running;
+        self.memory_trims = 0;
     }
 
     /// Returns freed memory to the system if the node has been idle long enough, and says when to
     /// check again.
-    fn rest_in(&mut self) -> Duration {
-        let Some(threshold) = RESTS_AFTER.get(self.rests) else {
+    fn trim_memory_if_idle(&mut self) -> Duration {
+        let Some(threshold) = TRIM_MEMORY_AFTER.get(self.memory_trims) else {
             return SLEEP_MAX;
         };
-        let idle_for = self.driver.clock.now().running.saturating_sub(self.stirred);
+        let idle_for = self
+            .driver
+            .clock
+            .now()
+            .running
+            .saturating_sub(self.last_input_at);
         if idle_for < *threshold {
             return *threshold - idle_for;
         }
 
         process::give_back_memory();
-        self.rests += 1;
-        self.rest_in()
+        self.memory_trims += 1;
+        self.trim_memory_if_idle()
     }
 }
 
 /// The time until the earliest deadline. It is capped, because a change of the clock does not wake
 /// the thread.
-fn sleep_for(wake_in: Option<Duration>, trim_in: Duration, disk_check_in: Duration) -> Duration {
+fn sleep_duration(
+    wake_in: Option<Duration>,
+    trim_in: Duration,
+    disk_check_in: Duration,
+) -> Duration {
     wake_in
         .unwrap_or(SLEEP_MAX)
         .min(trim_in)
@@ -205,7 +215,7 @@ mod tests {
             (Some(hour), 30 * second),
             (Some(second), second),
         ] {
-            assert_eq!(sleep_for(wake_in, hour, hour), sleep, "{wake_in:?}");
+            assert_eq!(sleep_duration(wake_in, hour, hour), sleep, "{wake_in:?}");
         }
     }
 }

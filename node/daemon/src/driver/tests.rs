@@ -12,7 +12,7 @@ use std::{
     },
 };
 
-use allod_core::{disk_space::Space, limits::BATCH_MAX_BYTES, market::clients::Clients};
+use allod_core::{disk_space::DiskSpace, limits::BATCH_MAX_BYTES, market::client_pool::ClientPool};
 use allod_network::{Exchange, Link, NetworkCommand, OutboundId};
 use allod_platform::rng;
 use allod_protocol::{
@@ -28,7 +28,7 @@ use allod_store::MemoryStore;
 
 use super::*;
 use crate::{
-    bridge::Listening,
+    bridge::NodeAddresses,
     courier::Couriers,
     fixtures::{LATEST, Script, opener, row_key},
 };
@@ -44,7 +44,7 @@ struct Watched {
     sizes: Arc<Mutex<Vec<usize>>>,
     fault: Arc<Mutex<Option<StoreFault>>>,
     /// The results of the next verification steps. After them, the store counts as verified.
-    pieces: Arc<Mutex<VecDeque<Result<Counted, StoreFault>>>>,
+    pieces: Arc<Mutex<VecDeque<Result<CheckProgress, StoreFault>>>>,
     /// The stack address at which the last check left a pattern.
     left_at: Arc<AtomicUsize>,
     /// For each scan, how many commits there were before it.
@@ -97,12 +97,12 @@ impl Store for Watched {
         self.inner.lock().unwrap().check()
     }
 
-    fn count_on(&mut self) -> Result<Counted, StoreFault> {
+    fn continue_check(&mut self) -> Result<CheckProgress, StoreFault> {
         self.pieces
             .lock()
             .unwrap()
             .pop_front()
-            .unwrap_or(Ok(Counted::All))
+            .unwrap_or(Ok(CheckProgress::Finished))
     }
 
     fn size_bytes(&self) -> u64 {
@@ -134,7 +134,7 @@ impl Rig {
     }
 
     /// Starts a locked node over a store whose verification steps give these results.
-    fn counting(pieces: impl IntoIterator<Item = Result<Counted, StoreFault>>) -> Self {
+    fn counting(pieces: impl IntoIterator<Item = Result<CheckProgress, StoreFault>>) -> Self {
         let outside = tempfile::tempdir().unwrap();
         let store = Watched {
             pieces: Arc::new(Mutex::new(pieces.into_iter().collect())),
@@ -143,14 +143,14 @@ impl Rig {
         let (events, network) = mpsc::channel(1_024);
         let (commands_in, commands) = mpsc::channel(1_024);
         let event_buffer = Arc::new(EventBuffer::new("run".to_owned()));
-        let vault_file = Arc::new(VaultFile::of(outside.path()));
+        let vault_file = Arc::new(VaultFile::for_home(outside.path()));
         let free_bytes = Arc::new(AtomicU64::new(1 << 39));
         let free = Arc::clone(&free_bytes);
 
         let look = move || {
-            Some(Space {
+            Some(DiskSpace {
                 free_bytes: free.load(Ordering::SeqCst),
-                whole_bytes: 1 << 40,
+                total_bytes: 1 << 40,
             })
         };
         let driver = Driver {
@@ -159,10 +159,10 @@ impl Rig {
             store: Box::new(store.clone()),
             bridge: Bridge::new(
                 commands_in,
-                Listening::default(),
+                NodeAddresses::default(),
                 Couriers::new(
                     Handle::current(),
-                    Clients::new(allod_core::computer::COMPUTER, Default::default()),
+                    ClientPool::new(allod_core::computer::COMPUTER, Default::default()),
                 ),
             ),
             network,
@@ -170,8 +170,8 @@ impl Rig {
             clock: Clock::start(),
             rng: Box::new(rng()),
             vault_file: Arc::clone(&vault_file),
-            room: DiskWatch::new(look),
-            reserve: Reserve::of(outside.path()),
+            disk_watch: DiskWatch::new(look),
+            reserve: DiskReserve::for_home(outside.path()),
         };
         let (engine, end, _) = driver.start(Handle::current());
 
@@ -215,8 +215,8 @@ impl Rig {
 fn set() -> command::Set {
     let item = SetItem {
         path: "contact/me/city".parse().unwrap(),
-        explicit: None,
-        schema: None,
+        explicit_type: None,
+        schema_type: None,
         input: allod_protocol::step::command::Input::Typed(Value::text("Lyon")),
     };
     command::Set {
@@ -245,7 +245,7 @@ async fn many_commands_that_wait_share_one_commit() {
             rig.engine
                 .orders
                 .try_send(Order::Command {
-                    command: set().erase(),
+                    command: set().into_any(),
                     reply,
                 })
                 .unwrap();
@@ -266,16 +266,16 @@ async fn many_commands_that_wait_share_one_commit() {
 async fn search_knows_of_a_changed_record_by_the_time_of_the_answer_and_forgets_it_at_the_lock() {
     let rig = Rig::open().await;
     let changes = &rig.event_buffer.changes;
-    changes.take_records();
+    changes.take_record_changes();
     rig.engine.run(set()).await.unwrap();
     assert_eq!(
-        changes.take_records(),
+        changes.take_record_changes(),
         Some([RecordChange::Record("contact/me".parse().unwrap())].into())
     );
 
     rig.engine.run(set()).await.unwrap();
     rig.engine.lock().await.unwrap();
-    assert_eq!(changes.take_records(), None);
+    assert_eq!(changes.take_record_changes(), None);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -288,7 +288,7 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
         rig.engine
             .orders
             .try_send(Order::Command {
-                command: command::Status {}.erase(),
+                command: command::Status {}.into_any(),
                 reply,
             })
             .unwrap();
@@ -318,7 +318,7 @@ async fn a_commit_is_never_larger_than_a_step_may_be() {
             rig.engine
                 .orders
                 .try_send(Order::Command {
-                    command: set().erase(),
+                    command: set().into_any(),
                     reply,
                 })
                 .unwrap();
@@ -349,7 +349,7 @@ async fn of_steps_that_take_two_commits_the_later_word_stays() {
             rig.engine
                 .orders
                 .try_send(Order::Command {
-                    command: set().erase(),
+                    command: set().into_any(),
                     reply,
                 })
                 .unwrap();
@@ -372,7 +372,7 @@ async fn each_of_several_orders_is_carried_out() {
     rig.engine
         .orders
         .try_send(Order::Command {
-            command: command::Status {}.erase(),
+            command: command::Status {}.into_any(),
             reply,
         })
         .unwrap();
@@ -479,7 +479,7 @@ async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_threa
     rig.engine
         .orders
         .try_send(Order::Command {
-            command: long.erase(),
+            command: long.into_any(),
             reply,
         })
         .unwrap();
@@ -524,7 +524,7 @@ async fn a_failed_commit_of_a_command_is_what_its_caller_is_told() {
         *rig.store.fault.lock().unwrap() = Some(fault);
         assert_eq!(rig.engine.run(set()).await.unwrap_err().id, id);
         assert_eq!(
-            rig.event_buffer.newest(),
+            rig.event_buffer.newest_number(),
             0,
             "a watcher heard of what was not kept"
         );
@@ -552,7 +552,7 @@ async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved()
         rig.engine
             .orders
             .try_send(Order::Command {
-                command: set().erase(),
+                command: set().into_any(),
                 reply: first,
             })
             .unwrap();
@@ -566,7 +566,7 @@ async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved()
         rig.engine
             .orders
             .try_send(Order::Command {
-                command: set().erase(),
+                command: set().into_any(),
                 reply: second,
             })
             .unwrap();
@@ -604,7 +604,7 @@ async fn a_step_that_panics_ends_the_thread_and_nobody_waits_for_ever() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_store_is_counted_to_its_end_while_the_engine_works_and_while_nobody_asks() {
     let endless = 1_000_000;
-    let rig = Rig::counting(std::iter::repeat_n(Ok(Counted::SoFar), endless));
+    let rig = Rig::counting(std::iter::repeat_n(Ok(CheckProgress::Unfinished), endless));
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
     assert!(rig.engine.run(set()).await.is_ok());
 
@@ -632,7 +632,7 @@ async fn a_count_that_finds_damage_ends_the_thread() {
     let fault = StoreFault::Damaged {
         detail: "rows are missing".to_owned(),
     };
-    let rig = Rig::counting([Ok(Counted::SoFar), Err(fault.clone())]);
+    let rig = Rig::counting([Ok(CheckProgress::Unfinished), Err(fault.clone())]);
     let ended = tokio::time::timeout(HUNG, rig.end)
         .await
         .expect("the count goes on");
@@ -646,7 +646,7 @@ async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_
     rig.events.send(request(1, 4, b"hello")).await.unwrap();
     rig.engine.run(command::Status {}).await.unwrap();
     // The two arrive over separate channels, in any order.
-    assert_eq!(rig.script.seen()[0], "Room { is_short: true }");
+    assert_eq!(rig.script.seen()[0], "DiskLow { is_low: true }");
 
     rig.engine.lock().await.unwrap();
     rig.engine.unlock(opener(&rig.script)).await.unwrap();
@@ -654,7 +654,7 @@ async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_
     assert!(
         rig.script
             .seen()
-            .contains(&"Room { is_short: true }".to_owned()),
+            .contains(&"DiskLow { is_low: true }".to_owned()),
         "the next engine was not told"
     );
 
@@ -668,7 +668,7 @@ async fn the_engine_knows_before_anything_else_that_the_disk_is_nearly_full_and_
         );
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    assert_eq!(rig.script.seen(), ["Room { is_short: false }"]);
+    assert_eq!(rig.script.seen(), ["DiskLow { is_low: false }"]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -706,7 +706,7 @@ async fn callers_that_hung_up_make_room_for_others() {
         rig.engine
             .orders
             .send(Order::Command {
-                command: long().erase(),
+                command: long().into_any(),
                 reply,
             })
             .await
@@ -714,7 +714,7 @@ async fn callers_that_hung_up_make_room_for_others() {
     }
 
     // This order waits for space in the queue, where a command would be refused as busy.
-    rig.engine.store().await.unwrap();
+    rig.engine.store_state().await.unwrap();
     rig.engine.run(command::Status {}).await.unwrap();
     let mut kept = Vec::new();
     for _ in 0..TICKETS_MAX {
@@ -722,7 +722,7 @@ async fn callers_that_hung_up_make_room_for_others() {
         rig.engine
             .orders
             .send(Order::Command {
-                command: long().erase(),
+                command: long().into_any(),
                 reply,
             })
             .await
@@ -730,7 +730,7 @@ async fn callers_that_hung_up_make_room_for_others() {
         kept.push(answer);
     }
 
-    rig.engine.store().await.unwrap();
+    rig.engine.store_state().await.unwrap();
     assert_eq!(
         rig.engine.run(command::Status {}).await.unwrap_err().id,
         "busy"
@@ -749,7 +749,7 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
             rig.engine
                 .orders
                 .try_send(Order::Command {
-                    command: set().erase(),
+                    command: set().into_any(),
                     reply,
                 })
                 .is_err(),

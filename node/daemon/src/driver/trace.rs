@@ -12,7 +12,7 @@ impl fmt::Display for Event<'_> {
         use event::Event;
         match self.0 {
             Event::Command { ticket, command } => {
-                write!(f, "command {} {}", ticket.0, name(command))
+                write!(f, "command {} {}", ticket.0, command_name(command))
             }
             Event::Tick => f.write_str("tick"),
             Event::Listening { addresses } => {
@@ -40,11 +40,11 @@ impl fmt::Display for Event<'_> {
             }
             Event::Failed { outbound_id } => write!(f, "outbound {outbound_id}: failed"),
             Event::Hint { topic, .. } => write!(f, "hint in topic {topic}"),
-            Event::Room { is_short } => write!(f, "room: short {is_short}"),
-            Event::Full { is_full } => write!(f, "room: full {is_full}"),
+            Event::DiskLow { is_low: is_short } => write!(f, "room: short {is_short}"),
+            Event::DiskFull { is_full } => write!(f, "room: full {is_full}"),
             Event::VaultReplaced => f.write_str("vault replaced"),
             Event::CalledAtBox { link, .. } => write!(f, "link {link} is up through a box"),
-            Event::Stored { outbound_id } => write!(f, "outbound {outbound_id} is stored"),
+            Event::PostStored { outbound_id } => write!(f, "outbound {outbound_id} is stored"),
             Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
                 write!(f, "collected {} bytes", post.len())
             }
@@ -70,7 +70,7 @@ impl fmt::Display for Effect<'_> {
                 ticket,
                 outcome: Err(refusal),
             } => write!(f, "reply {}: {}", ticket.0, refusal.id()),
-            Effect::Happened(happening) => write!(f, "happened {}", happening.event),
+            Effect::Notify(happening) => write!(f, "happened {}", happening.event),
             Effect::Dial {
                 outbound_id,
                 addresses,
@@ -102,8 +102,8 @@ impl fmt::Display for Effect<'_> {
 }
 
 /// The name of a command or a task, without its fields.
-fn name(command: &AnyCommand) -> String {
-    let shown = format!("{:?}", command.bare());
+fn command_name(command: &AnyCommand) -> String {
+    let shown = format!("{:?}", command.innermost());
     shown
         .trim_start_matches("Task(")
         .split(|c: char| !c.is_alphanumeric())

@@ -9,7 +9,7 @@ use allod_api::{
     ChangePassphrase, DeclineAsk, Lock, OpenPage, Operation, PASSPHRASE_FILE_HEADER,
     PASSPHRASE_HEADER, RevokeGrant, RevokePeer, Route, ShowStatus, Stop, Unlock,
 };
-use allod_app::server::{ApiError, Proved};
+use allod_app::server::{ApiError, PassphraseVerified};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::refusal::Refusal;
 use axum::{
@@ -26,7 +26,7 @@ use zeroize::Zeroizing;
 use crate::Node;
 
 /// The routes that need no passphrase in a header.
-const OPEN: [Route; 9] = [
+const EXEMPT_ROUTES: [Route; 9] = [
     ShowStatus::ROUTE,
     Stop::ROUTE,
     Lock::ROUTE,
@@ -44,14 +44,14 @@ const OPEN: [Route; 9] = [
 /// Marks a request from inside the daemon. The page asks for the passphrase itself, in its module
 /// `auth`.
 #[derive(Clone, Copy)]
-pub struct Inside;
+pub struct InternalRequest;
 
 /// Puts the check in front of all routes.
-pub fn around(router: Router, node: Arc<Node>) -> Router {
-    router.layer(middleware::from_fn_with_state(node, check))
+pub fn with_passphrase_check(router: Router, node: Arc<Node>) -> Router {
+    router.layer(middleware::from_fn_with_state(node, require_passphrase))
 }
 
-async fn check(
+async fn require_passphrase(
     State(node): State<Arc<Node>>,
     mut request: Request,
     next: Next,
@@ -61,12 +61,17 @@ async fn check(
         .get::<MatchedPath>()
         .map_or("", MatchedPath::as_str);
     let method = request.method().as_str();
-    if OPEN.iter().any(|exempt| exempt.is(method, route)) {
+    if EXEMPT_ROUTES
+        .iter()
+        .any(|exempt| exempt.matches(method, route))
+    {
         let has_passphrase = [Unlock::ROUTE.path, ChangePassphrase::ROUTE.path].contains(&route);
         let from_file = has_passphrase && request.headers().contains_key(PASSPHRASE_FILE_HEADER);
         let response = next.run(request).await;
         if from_file && response.status().is_success() {
-            node.gate.from_file.store(true, Ordering::Relaxed);
+            node.gate
+                .is_passphrase_from_file
+                .store(true, Ordering::Relaxed);
         }
         return Ok(response);
     }
@@ -77,36 +82,36 @@ async fn check(
             .ok()
             .and_then(|bytes| String::from_utf8(bytes).ok());
         let typed = Zeroizing::new(typed.ok_or(NodeRefusal::WrongPassphrase {})?);
-        node.to_its_end(|node| async move { node.check_passphrase(typed).await })
+        node.run_to_completion(|node| async move { node.check_passphrase(typed).await })
             .await?;
-        request.extensions_mut().insert(Proved);
+        request.extensions_mut().insert(PassphraseVerified);
         return Ok(next.run(request).await);
     }
 
-    if request.extensions().get::<Inside>().is_some() {
+    if request.extensions().get::<InternalRequest>().is_some() {
         return Ok(next.run(request).await);
     }
 
     // A request or a stream that began before the first assistant was added ends at that moment.
     let response = tokio::select! {
         biased;
-        () = node.gate.closed() => return Err(refusal(&node).await.into()),
+        () = node.gate.wait_until_closed() => return Err(refuse_unproved(&node).await.into()),
         response = next.run(request) => response,
     };
     if response.body().size_hint().exact().is_some() {
         return Ok(response);
     }
 
-    let closed = async move { node.gate.closed().await };
+    let closed = async move { node.gate.wait_until_closed().await };
     Ok(response.map(|body| Body::from_stream(body.into_data_stream().take_until(closed))))
 }
 
 /// The failure for a request that lacks the passphrase.
-async fn refusal(node: &Node) -> Failure {
+async fn refuse_unproved(node: &Node) -> Failure {
     // The command line prompts only if it sees an assistant's folder. This has the folder recreated
     // if somebody deleted it.
     node.gate.agents.send_modify(|_| ());
-    match node.engine.store().await {
+    match node.engine.store_state().await {
         Some(store) if store.locked => Refusal::Locked {}.into(),
         _ => NodeRefusal::AgentGate {}.into(),
     }

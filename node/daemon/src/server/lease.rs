@@ -7,7 +7,7 @@
 
 use allod_api::{OpenPage, Operation, Route, RunDoctor, ShowOpenApi, ShowStatus, Stop};
 use allod_app::server::ApiError;
-use allod_client::lease::under;
+use allod_client::lease::run_under_lease;
 use allod_core::lease::Lease;
 use axum::{
     Router,
@@ -17,7 +17,7 @@ use axum::{
 };
 
 /// The routes that need no lease. They read no row without it.
-const OPEN: [Route; 5] = [
+const EXEMPT_ROUTES: [Route; 5] = [
     ShowStatus::ROUTE,
     Stop::ROUTE,
     OpenPage::ROUTE,
@@ -26,22 +26,25 @@ const OPEN: [Route; 5] = [
 ];
 
 /// Puts the check in front of all routes, if the store is in PostgreSQL.
-pub fn around(router: Router, lease: Lease) -> Router {
-    if lease.is_of_shard() {
-        router.layer(middleware::from_fn_with_state(lease, check))
+pub fn with_lease_check(router: Router, lease: Lease) -> Router {
+    if lease.is_on_shard() {
+        router.layer(middleware::from_fn_with_state(lease, require_lease))
     } else {
         router
     }
 }
 
-async fn check(
+async fn require_lease(
     State(lease): State<Lease>,
     request: Request,
     next: Next,
 ) -> Result<Response, ApiError> {
-    if OPEN.iter().any(|open| open.path == request.uri().path()) {
+    if EXEMPT_ROUTES
+        .iter()
+        .any(|open| open.path == request.uri().path())
+    {
         return Ok(next.run(request).await);
     }
     let method = request.method().clone();
-    Ok(under(&lease, &method, next.run(request)).await?)
+    Ok(run_under_lease(&lease, &method, next.run(request)).await?)
 }

@@ -16,7 +16,10 @@ use allod_client::Direct;
 use allod_core::{
     computer::COMPUTER,
     failure::{Failure, NodeRefusal},
-    limits::{CALLER_DEADLINE, CONNECTIONS_MAX, GOODBYE, HEAD_MAX_BYTES, IMPORT_MAX_BYTES},
+    limits::{
+        CALLER_DEADLINE, CONNECTIONS_MAX, IMPORT_MAX_BYTES, REQUEST_HEAD_MAX_BYTES,
+        SHUTDOWN_TIMEOUT,
+    },
     log_limiter::LogLimiter,
 };
 use allod_messages::failure::error_json;
@@ -37,7 +40,7 @@ use tokio::{
 
 /// The limits on a client's time, on connections and on uploads. Tests lower them.
 #[derive(Clone, Copy, Debug)]
-pub struct Pace {
+pub struct ClientLimits {
     /// The time for the headers, and again for the body or for each chunk of a file.
     pub deadline: Duration,
     pub connections_max: usize,
@@ -45,7 +48,7 @@ pub struct Pace {
     pub file_max_bytes: usize,
 }
 
-impl Default for Pace {
+impl Default for ClientLimits {
     fn default() -> Self {
         Self {
             deadline: CALLER_DEADLINE,
@@ -73,7 +76,7 @@ impl Socket {
     /// Binds the socket for its owner alone. A socket that a crash left is replaced, which is safe
     /// because the caller holds the home's lock.
     pub fn bind(path: &Path) -> Result<Self, Failure> {
-        allod_home::init::confirm_socket_path(path)?;
+        allod_home::init::check_socket_path(path)?;
 
         let listener = Listener::bind(path).map_err(|error| Failure::io(path, &error))?;
         Ok(Self {
@@ -84,15 +87,15 @@ impl Socket {
 
     /// Returns the signal that makes the server bind the socket again after its file was deleted.
     #[must_use]
-    pub fn gone(&self) -> Arc<Notify> {
+    pub fn deleted_signal(&self) -> Arc<Notify> {
         Arc::clone(&self.gone)
     }
 
-    fn bind_again(&mut self) {
+    fn rebind(&mut self) {
         match Self::bind(self.path()) {
             Ok(mut rebound) => {
                 tracing::warn!("the control socket was gone, and is there again");
-                rebound.gone = self.gone();
+                rebound.gone = self.deleted_signal();
                 *self = rebound;
             }
             Err(failure) => tracing::debug!(id = failure.id, "the control socket is gone"),
@@ -111,7 +114,7 @@ pub async fn serve(
     mut socket: Socket,
     owner: User,
     router: Router,
-    limits: Pace,
+    limits: ClientLimits,
     mut stopping: watch::Receiver<bool>,
 ) {
     let mut connections = JoinSet::new();
@@ -123,7 +126,7 @@ pub async fn serve(
             accepted = socket.listener.accept(), if has_capacity => accepted,
             Some(_) = connections.join_next() => continue,
             () = socket.gone.notified() => {
-                socket.bind_again();
+                socket.rebind();
                 continue;
             }
             _ = stopping.wait_for(|stopping| *stopping) => break,
@@ -132,7 +135,7 @@ pub async fn serve(
         let stream = match accepted {
             Ok(stream) => stream,
             Err(error) => {
-                if let Some(times) = accept_warnings.count() {
+                if let Some(times) = accept_warnings.record_occurrence() {
                     tracing::warn!(why = %error, times, "a caller could not be let in");
                 }
                 sleep(ACCEPT_PAUSE).await;
@@ -141,28 +144,30 @@ pub async fn serve(
         };
 
         if local_socket::peer_user(&stream).as_ref() != Some(&owner) {
-            if let Some(times) = other_user_warnings.count() {
+            if let Some(times) = other_user_warnings.record_occurrence() {
                 tracing::warn!(times, "a caller of another user was cut off");
             }
-            connections.spawn(turn_away(stream, limits));
+            connections.spawn(reject_other_user(stream, limits));
         } else {
             let router = router.clone();
-            let answer = move |request| answer(request, router.clone(), limits);
-            connections.spawn(converse(stream, limits, stopping.clone(), answer));
+            let answer = move |request| handle_request(request, router.clone(), limits);
+            connections.spawn(serve_connection(stream, limits, stopping.clone(), answer));
         }
     }
 
     drop(socket);
     let all_finished = async { while connections.join_next().await.is_some() {} };
-    let _ = tokio::time::timeout(GOODBYE, all_finished).await;
+    let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, all_finished).await;
 }
 
 /// The transport by which the daemon's own page calls the router.
-pub fn inside(router: Router, stopping: watch::Receiver<bool>) -> Direct {
+pub fn internal_transport(router: Router, stopping: watch::Receiver<bool>) -> Direct {
     Direct::new(COMPUTER, stopping, move |mut request| {
-        request.extensions_mut().insert(super::gate::Inside);
+        request
+            .extensions_mut()
+            .insert(super::gate::InternalRequest);
         // The page's bodies are already in memory, so they can't be slow.
-        body::answer(
+        body::read_body_and_route(
             request,
             router.clone(),
             IMPORT_MAX_BYTES,
@@ -173,7 +178,7 @@ pub fn inside(router: Router, stopping: watch::Receiver<bool>) -> Direct {
 }
 
 /// Answers another user with `403 Forbidden`, without reading the request.
-async fn turn_away(mut stream: local_socket::Stream, limits: Pace) {
+async fn reject_other_user(mut stream: local_socket::Stream, limits: ClientLimits) {
     let error = error_json(&NodeRefusal::OtherUser {}.into());
     let body = serde_json::to_string(&error).expect("an error's JSON has string keys only");
     let head = "HTTP/1.1 403 Forbidden\r\ncontent-type: application/json\r\nconnection: close\r\n";
@@ -182,9 +187,9 @@ async fn turn_away(mut stream: local_socket::Stream, limits: Pace) {
 }
 
 /// Answers the requests of one connection, until it ends or the node stops.
-pub async fn converse<F: Future<Output = Response>>(
+pub async fn serve_connection<F: Future<Output = Response>>(
     stream: impl AsyncRead + AsyncWrite + Unpin,
-    limits: Pace,
+    limits: ClientLimits,
     mut stopping: watch::Receiver<bool>,
     answer: impl Fn(Request<Incoming>) -> F,
 ) {
@@ -194,7 +199,7 @@ pub async fn converse<F: Future<Output = Response>>(
         // before 1970.
         .auto_date_header(false)
         .header_read_timeout(limits.deadline)
-        .max_buf_size(HEAD_MAX_BYTES)
+        .max_buf_size(REQUEST_HEAD_MAX_BYTES)
         .serve_connection(
             TokioIo::new(stream),
             service_fn(move |request| answer(request).map(Ok::<_, Infallible>)),
@@ -209,7 +214,11 @@ pub async fn converse<F: Future<Output = Response>>(
 }
 
 /// Reads the body of a request, and passes both to the router.
-pub async fn answer(request: Request<Incoming>, router: Router, limits: Pace) -> Response {
+pub async fn handle_request(
+    request: Request<Incoming>,
+    router: Router,
+    limits: ClientLimits,
+) -> Response {
     let too_slow = || {
         sleep(limits.deadline).map(|()| {
             NodeRefusal::TooSlow {
@@ -218,7 +227,7 @@ pub async fn answer(request: Request<Incoming>, router: Router, limits: Pace) ->
             .into()
         })
     };
-    body::answer(
+    body::read_body_and_route(
         request.map(Body::new),
         router,
         limits.file_max_bytes,

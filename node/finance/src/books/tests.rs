@@ -37,7 +37,7 @@ fn books_of(name: &str, lines: &str) -> Books {
 
         let cells = pairs.iter().map(|(field, text)| Cell {
             field: (*field).into(),
-            of: None,
+            value_type: None,
             text: (*text).into(),
             is_typed: false,
         });
@@ -54,7 +54,7 @@ fn books_of(name: &str, lines: &str) -> Books {
             .filter(|line| kind == "transaction" && !line.trim().is_empty())
             .for_each(|line| visit(&row(line)));
     };
-    Books::read(name, jiff::civil::date(2026, 12, 25), each)
+    Books::build(name, jiff::civil::date(2026, 12, 25), each)
 }
 
 fn spent(books: &Books) -> String {
@@ -68,7 +68,7 @@ fn spent(books: &Books) -> String {
 
 fn left_out(books: &Books) -> Vec<String> {
     books
-        .left_out
+        .excluded
         .iter()
         .map(|paid| format!("{} {}", paid.category, paid.amount))
         .collect()

@@ -7,7 +7,7 @@ use crate::row::{Cell, Row};
 
 fn as_of(year: i16, month: i8) -> AsOf {
     AsOf {
-        first: date(year, month, 1),
+        first_day: date(year, month, 1),
         zone: TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap(),
     }
 }
@@ -22,7 +22,7 @@ fn books(of: &str, records: &[String]) -> Books {
             let pairs = record.split(',').filter_map(|pair| pair.split_once('='));
             let cells = pairs.map(|(field, text)| Cell {
                 field: field.into(),
-                of: None,
+                value_type: None,
                 text: text.into(),
                 is_typed: false,
             });
@@ -33,7 +33,7 @@ fn books(of: &str, records: &[String]) -> Books {
             });
         }
     };
-    Books::read("Camille Roussel", date(2026, 12, 25), each)
+    Books::build("Camille Roussel", date(2026, 12, 25), each)
 }
 
 #[test]
@@ -45,7 +45,8 @@ fn a_month_begins_and_ends_by_the_local_clock() {
             .as_millisecond()
             .unsigned_abs()
     };
-    let month = |text: &str| AsOf::at(Timestamp::from_millis(ms(text)), zone.clone()).month();
+    let month =
+        |text: &str| AsOf::month_containing(Timestamp::from_millis(ms(text)), zone.clone()).month();
     assert_eq!(
         month("2026-12-31T22:59:59Z").ends.as_millis(),
         ms("2026-12-31T23:00:00Z")
@@ -62,24 +63,24 @@ fn a_month_begins_and_ends_by_the_local_clock() {
 #[test]
 fn age_is_that_of_the_first_of_the_month() {
     assert_eq!(
-        ["2008-12-01", "2008-12-02"].map(|born| age(born, &as_of(2026, 12))),
+        ["2008-12-01", "2008-12-02"].map(|born| age_in_years(born, &as_of(2026, 12))),
         [Ok(18), Ok(17)]
     );
     assert_eq!(
-        [2, 3].map(|month| age("2008-02-29", &as_of(2026, month))),
+        [2, 3].map(|month| age_in_years("2008-02-29", &as_of(2026, month))),
         [Ok(17), Ok(18)]
     );
-    assert_eq!(age("2026-12-20", &as_of(2026, 12)), Ok(0));
+    assert_eq!(age_in_years("2026-12-20", &as_of(2026, 12)), Ok(0));
 
     for unknown in ["", "--03-17", "1604-03-17", "2084-03-17"] {
         assert_eq!(
-            age(unknown, &as_of(2026, 12)),
-            Err(Lack::Birthday),
+            age_in_years(unknown, &as_of(2026, 12)),
+            Err(MissingData::Birthday),
             "{unknown}"
         );
     }
     assert_eq!(
-        [0, 17, 18, 25, 26, 34, 35, 49, 50, 64, 65, 101].map(band),
+        [0, 17, 18, 25, 26, 34, 35, 49, 50, 64, 65, 101].map(age_band),
         [0, 0, 18, 18, 26, 26, 35, 35, 50, 50, 65, 65]
     );
 }
@@ -93,7 +94,7 @@ fn an_area_is_a_country_and_two_characters_of_the_postcode() {
         ("Poland", "00-950", "PL-00"),
         ("jp", "100-0001", "JP-10"),
     ] {
-        assert_eq!(area(country, postcode).unwrap().as_str(), expected);
+        assert_eq!(home_area(country, postcode).unwrap().as_str(), expected);
     }
     for (country, postcode) in [
         ("", "69003"),
@@ -103,8 +104,8 @@ fn an_area_is_a_country_and_two_characters_of_the_postcode() {
         ("fr", "é1"),
     ] {
         assert_eq!(
-            area(country, postcode),
-            Err(Lack::Address),
+            home_area(country, postcode),
+            Err(MissingData::Address),
             "{country} {postcode}"
         );
     }
@@ -112,7 +113,7 @@ fn an_area_is_a_country_and_two_characters_of_the_postcode() {
 
 #[test]
 fn a_half_is_rounded_up_and_nothing_exceeds_the_cap() {
-    let near = |text: &str| rounded(text.parse().unwrap(), 500, 20_000);
+    let near = |text: &str| round_to_step(text.parse().unwrap(), 500, 20_000);
     assert_eq!(
         ["-900", "249.99", "250", "3249.99", "3250", "99999"].map(near),
         [0, 0, 500, 3_000, 3_500, 20_000]
@@ -127,11 +128,16 @@ fn a_year_is_scaled_up_from_ninety_days_before_the_first() {
             .map(|day| format!("date={day},amount={kwh},unit=kWh"))
             .collect()
     };
-    let of = |records: &[String]| yearly(&books("consumption", records), &as_of(2026, 12));
+    let of = |records: &[String]| {
+        yearly_consumption_kwh(&books("consumption", records), &as_of(2026, 12))
+    };
     let november = date(2026, 11, 30);
     assert_eq!(of(&until(november, 90, 8)), Ok(3_000));
-    assert_eq!(of(&until(november, 89, 8)), Err(Lack::Readings));
-    assert_eq!(of(&until(date(2026, 12, 1), 90, 8)), Err(Lack::Readings));
+    assert_eq!(of(&until(november, 89, 8)), Err(MissingData::Readings));
+    assert_eq!(
+        of(&until(date(2026, 12, 1), 90, 8)),
+        Err(MissingData::Readings)
+    );
     assert_eq!(
         of(&[until(november, 365, 8), until(date(2025, 11, 30), 300, 900)].concat()),
         Ok(3_000)
@@ -140,7 +146,7 @@ fn a_year_is_scaled_up_from_ninety_days_before_the_first() {
 }
 
 /// Readings of one length over whole local days. Each is 1 kWh if `uses` accepts its hour.
-fn timed(first: Date, days: i64, length_s: i64, uses: impl Fn(i8) -> bool) -> Vec<Reading> {
+fn timed(first: Date, days: i64, length_s: i64, uses: impl Fn(i8) -> bool) -> Vec<MeterReading> {
     let month = as_of(2026, 12);
     let second = |day: Date| i64::try_from(month.start_of(day).as_millis() / 1_000).unwrap();
     let starts = (second(first)..second(first + Span::new().days(days)))
@@ -153,7 +159,7 @@ fn timed(first: Date, days: i64, length_s: i64, uses: impl Fn(i8) -> bool) -> Ve
     };
 
     starts
-        .map(|start_s| Reading {
+        .map(|start_s| MeterReading {
             start_s,
             end_s: start_s + length_s,
             kwh: u8::from(uses(hour(start_s))).into(),
@@ -163,7 +169,7 @@ fn timed(first: Date, days: i64, length_s: i64, uses: impl Fn(i8) -> bool) -> Ve
 
 #[test]
 fn the_night_follows_the_local_clock_through_both_changes() {
-    let share = |readings: Vec<Reading>| night_share(&readings, &as_of(2026, 12));
+    let share = |readings: Vec<MeterReading>| night_share(&readings, &as_of(2026, 12));
     for first in [date(2026, 2, 15), date(2026, 9, 1)] {
         assert_eq!(
             share(timed(first, 90, 1_800, |hour| matches!(hour, 22 | 5))),
@@ -176,29 +182,29 @@ fn the_night_follows_the_local_clock_through_both_changes() {
         assert_eq!(share(timed(first, 90, 3_600, |_| true)), Ok(30));
         assert_eq!(
             share(timed(first, 89, 3_600, |_| true)),
-            Err(Lack::HourlyReadings)
+            Err(MissingData::HourlyReadings)
         );
     }
 
     let first = date(2026, 4, 1);
     assert_eq!(
         share(timed(first, 120, 7_200, |_| true)),
-        Err(Lack::HourlyReadings)
+        Err(MissingData::HourlyReadings)
     );
     assert_eq!(
         share(timed(first, 120, 3_600, |_| false)),
-        Err(Lack::HourlyReadings)
+        Err(MissingData::HourlyReadings)
     );
 
     let half_of_each_day = timed(first, 120, 3_600, |_| true)
         .into_iter()
         .step_by(2)
         .collect();
-    assert_eq!(share(half_of_each_day), Err(Lack::HourlyReadings));
+    assert_eq!(share(half_of_each_day), Err(MissingData::HourlyReadings));
 }
 
 /// Spending and income from lines of 2026, each written as `MM-DD AMOUNT CURRENCY DESCRIPTION`.
-fn means(lines: &[&str]) -> Result<[Scalar; 2], Lack> {
+fn means(lines: &[&str]) -> Result<[Scalar; 2], MissingData> {
     let record = |line: &&str| {
         let parts: Vec<&str> = line.splitn(4, ' ').collect();
         format!(
@@ -210,8 +216,8 @@ fn means(lines: &[&str]) -> Result<[Scalar; 2], Lack> {
     let month = as_of(2026, 12);
     let income = books.income.iter().map(|credit| (credit, credit.amount));
     Ok([
-        monthly(&books, books.spending(), 250, &month)?,
-        monthly(&books, income, 500, &month)?,
+        monthly_mean(&books, books.spending(), 250, &month)?,
+        monthly_mean(&books, income, 500, &month)?,
     ])
 }
 
@@ -227,7 +233,7 @@ fn a_mean_needs_three_months_and_is_of_the_main_currency() {
     assert_eq!(means(&rent), texts(["1250 EUR", "0 EUR"]));
     assert_eq!(
         means(&[rent[1], rent[2], "12-01 -1125 EUR Loyer"]),
-        Err(Lack::Statements)
+        Err(MissingData::Statements)
     );
     assert_eq!(
         with(&["12-01 -9000 EUR Garage", "06-03 -90000 JPY Hotel"]),

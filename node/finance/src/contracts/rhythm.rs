@@ -18,7 +18,7 @@ use Rhythm::{Months, Weeks};
 impl Rhythm {
     /// The rhythms that are followed from one payment to the next. Four weeks look like a month at
     /// that distance, and are distinguished from it afterwards.
-    pub(super) const FOLLOWED: [Self; 7] = [
+    pub(super) const CANDIDATES: [Self; 7] = [
         Weeks(1),
         Weeks(2),
         Months(1),
@@ -38,7 +38,7 @@ impl Rhythm {
     }
 
     /// The most days by which an interval may differ. Banks move debits over weekends and holidays.
-    pub(super) fn slack(self) -> i64 {
+    pub(super) fn tolerance_days(self) -> i64 {
         match self {
             Weeks(1) => 3,
             Weeks(_) => 4,
@@ -50,7 +50,7 @@ impl Rhythm {
 
     /// The most payments in a row that may be left out, as a supplier does who is paid ten times a
     /// year.
-    pub(super) fn pause_max(self) -> i64 {
+    pub(super) fn skipped_payments_max(self) -> i64 {
         if matches!(self, Weeks(_) | Months(1)) {
             2
         } else {
@@ -66,7 +66,7 @@ impl Rhythm {
     }
 
     /// The day that lies `count` intervals after another.
-    pub(super) fn after(self, day: Date, count: i64) -> Date {
+    pub(super) fn add_intervals(self, day: Date, count: i64) -> Date {
         day.saturating_add(match self {
             Weeks(_) => Span::new().days(self.days(count)),
             Months(months) => Span::new().months(i64::from(months) * count),
@@ -74,19 +74,19 @@ impl Rhythm {
     }
 
     /// How many intervals lie between two days, rounded.
-    pub(super) fn count(self, earlier: Date, later: Date) -> i64 {
+    pub(super) fn intervals_between(self, earlier: Date, later: Date) -> i64 {
         (2 * days_between(earlier, later) / self.days(1) + 1) / 2
     }
 
     /// How many days apart the earliest and the latest payment are, each measured from its due day.
     /// An automatic payment keeps its day, and somebody who visits a shop does not.
-    pub(super) fn spread(self, days: &[Date]) -> i64 {
+    pub(super) fn spread_days(self, days: &[Date]) -> i64 {
         let mut count = 0;
         let mut earliest = 0;
         let mut latest = 0;
         for pair in days.windows(2) {
-            count += self.count(pair[0], pair[1]);
-            let late = days_between(self.after(days[0], count), pair[1]);
+            count += self.intervals_between(pair[0], pair[1]);
+            let late = days_between(self.add_intervals(days[0], count), pair[1]);
             earliest = earliest.min(late);
             latest = latest.max(late);
         }

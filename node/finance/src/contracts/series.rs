@@ -15,26 +15,26 @@ use super::Rhythm::{self, Months, Weeks};
 use crate::{CARD, GROCERIES, INSURANCE, Payment, SERVICES, SHOPPING, days_between};
 
 /// Payments in these categories are never a contract, unless the person says so.
-const NEVER: [&str; 2] = ["cash", CARD];
+const NON_CONTRACT_CATEGORIES: [&str; 2] = ["cash", CARD];
 /// In these categories a card is used at visits, however regular they are.
-const VISITS: [&str; 5] = [GROCERIES, "restaurants", "care", "health", "travel"];
+const VISIT_CATEGORIES: [&str; 5] = [GROCERIES, "restaurants", "care", "health", "travel"];
 /// In these categories a bill depends on what was used.
-const METERED: [&str; 2] = ["energy", "phone"];
+const METERED_CATEGORIES: [&str; 2] = ["energy", "phone"];
 /// In these categories a company sends bills, however they are paid.
-const BILLED: [&str; 6] = ["energy", "phone", INSURANCE, "taxes", "loans", "education"];
+const BILLED_CATEGORIES: [&str; 6] = ["energy", "phone", INSURANCE, "taxes", "loans", "education"];
 /// In these categories a direct debit of a changing amount is a purchase or another policy, and no
 /// bill.
-const PRICED: [&str; 5] = [GROCERIES, "restaurants", SHOPPING, "travel", INSURANCE];
+const FIXED_PRICE_CATEGORIES: [&str; 5] = [GROCERIES, "restaurants", SHOPPING, "travel", INSURANCE];
 /// Below this amount, a repeated price is a coffee or a loaf rather than a box of food or a yearly
 /// fee.
 const PRICE_MIN: u8 = 15;
 /// A series is sought from the payments of this many days before the latest.
-const STARTS_DAYS: i64 = 400;
+const SEARCH_DAYS: i64 = 400;
 /// After this many long series that did not count, the payee is a habit. This bounds the work.
 const REJECTED_MAX: usize = 64;
 /// Whether a series keeps its day is judged by this many of its latest payments, since the day can
 /// be changed.
-const JUDGED: usize = 8;
+const JUDGED_PAYMENTS: usize = 8;
 /// The days by which automatic payments may differ: a weekend with a holiday at each end.
 const BOOKING_DAYS: i64 = 5;
 
@@ -48,12 +48,12 @@ pub(super) enum Evidence {
 }
 
 /// A payment while it is sorted into a series.
-struct Paid<'p> {
+struct Candidate<'p> {
     position: usize,
     payment: &'p Payment,
     /// Days since the first payment.
     day: i64,
-    is_taken: bool,
+    is_assigned: bool,
 }
 
 /// Payments of one contract, oldest first. There are at least two.
@@ -63,7 +63,7 @@ pub(super) struct Series<'p> {
     pub(super) positions: Vec<usize>,
     payments: Vec<&'p Payment>,
     /// The calendar months in which nothing is ever paid.
-    pauses: Vec<i8>,
+    paused_months: Vec<i8>,
 }
 
 /// Returns the series among the payments at these `positions`, including those that ended. The
@@ -74,16 +74,16 @@ pub(super) fn find<'p>(
     evidence: Evidence,
 ) -> Vec<Series<'p>> {
     let is_confirmed = evidence == Evidence::ConfirmedByUser;
-    let mut candidates: Vec<Paid<'p>> = positions
+    let mut candidates: Vec<Candidate<'p>> = positions
         .iter()
-        .map(|&position| Paid {
+        .map(|&position| Candidate {
             position,
             payment: &payments[position],
             day: days_between(payments[positions[0]].day, payments[position].day),
-            is_taken: false,
+            is_assigned: false,
         })
         .collect();
-    let Some(&Paid {
+    let Some(&Candidate {
         day: newest_day,
         payment: newest,
         ..
@@ -96,23 +96,27 @@ pub(super) fn find<'p>(
     let mut rejected = 0;
     for last in (1..candidates.len()).rev() {
         let candidate = &candidates[last];
-        if newest_day - candidate.day > STARTS_DAYS || rejected > REJECTED_MAX {
+        if newest_day - candidate.day > SEARCH_DAYS || rejected > REJECTED_MAX {
             break;
         }
-        if candidate.is_taken || !(is_confirmed || may_be_contract(candidate.payment)) {
+        if candidate.is_assigned || !(is_confirmed || may_be_contract(candidate.payment)) {
             continue;
         }
 
         if let Some((chain, series)) = longest_series(&candidates, last, &mut rejected) {
             for index in chain {
-                candidates[index].is_taken = true;
+                candidates[index].is_assigned = true;
             }
             found.push(series);
         }
     }
 
-    if is_confirmed && !found.iter().any(|series| series.next() > newest.day) {
-        found.extend(nearest(&candidates));
+    if is_confirmed
+        && !found
+            .iter()
+            .any(|series| series.next_due_day() > newest.day)
+    {
+        found.extend(series_with_nearest_rhythm(&candidates));
     }
     found
 }
@@ -120,23 +124,23 @@ pub(super) fn find<'p>(
 /// Tries each rhythm, and returns the longest automatic series that ends at `last`, with its
 /// indexes in `candidates`. Adds the long series that are not automatic to `rejected`.
 fn longest_series<'p>(
-    candidates: &[Paid<'p>],
+    candidates: &[Candidate<'p>],
     last: usize,
     rejected: &mut usize,
 ) -> Option<(Vec<usize>, Series<'p>)> {
     let mut best = None;
     let mut best_length = 1;
-    for rhythm in Rhythm::FOLLOWED {
-        let chain = follow(candidates, last, rhythm);
+    for rhythm in Rhythm::CANDIDATES {
+        let chain = follow_rhythm(candidates, last, rhythm);
         if chain.len() <= best_length {
             continue;
         }
 
         let series = Series::new(rhythm, candidates, &chain);
-        if series.counts(candidates, &chain) {
+        if series.looks_automatic(candidates, &chain) {
             best_length = chain.len();
             best = Some((chain, series));
-        } else if chain.len() > JUDGED {
+        } else if chain.len() > JUDGED_PAYMENTS {
             *rejected += 1;
         }
     }
@@ -144,15 +148,15 @@ fn longest_series<'p>(
 }
 
 /// All payments as one series, with the rhythm that is nearest to their usual interval.
-fn nearest<'p>(candidates: &[Paid<'p>]) -> Option<Series<'p>> {
+fn series_with_nearest_rhythm<'p>(candidates: &[Candidate<'p>]) -> Option<Series<'p>> {
     let gaps = candidates
         .windows(2)
         .rev()
         .map(|pair| pair[1].day - pair[0].day);
-    let mut gaps: Vec<i64> = gaps.filter(|gap| *gap > 0).take(JUDGED).collect();
+    let mut gaps: Vec<i64> = gaps.filter(|gap| *gap > 0).take(JUDGED_PAYMENTS).collect();
     gaps.sort_unstable();
     let median = *gaps.get(gaps.len() / 2)?;
-    let rhythm = Rhythm::FOLLOWED
+    let rhythm = Rhythm::CANDIDATES
         .into_iter()
         .min_by_key(|rhythm| (rhythm.days(1) - median).abs())?;
 
@@ -164,22 +168,23 @@ fn nearest<'p>(candidates: &[Paid<'p>]) -> Option<Series<'p>> {
         rhythm,
         positions,
         payments,
-        pauses: Vec::new(),
+        paused_months: Vec::new(),
     })
 }
 
 /// Whether it is paid by a direct debit, or is a rent.
-fn is_ordered(payment: &Payment) -> bool {
+fn is_standing_payment(payment: &Payment) -> bool {
     matches!(payment.means, Some(Means::DirectDebit | Means::Rent))
 }
 
 fn is_bill(payment: &Payment) -> bool {
-    is_ordered(payment) || BILLED.contains(&payment.category)
+    is_standing_payment(payment) || BILLED_CATEGORIES.contains(&payment.category)
 }
 
-fn may_vary(payment: &Payment) -> bool {
+fn may_vary_in_amount(payment: &Payment) -> bool {
     let is_debit = payment.means == Some(Means::DirectDebit);
-    METERED.contains(&payment.category) || (is_debit && !PRICED.contains(&payment.category))
+    METERED_CATEGORIES.contains(&payment.category)
+        || (is_debit && !FIXED_PRICE_CATEGORIES.contains(&payment.category))
 }
 
 fn is_by_card(payment: &Payment) -> bool {
@@ -188,26 +193,34 @@ fn is_by_card(payment: &Payment) -> bool {
 
 fn may_be_contract(payment: &Payment) -> bool {
     let is_food_box = payment.category == GROCERIES && payment.amount >= PRICE_MIN.into();
-    let is_visit = VISITS.contains(&payment.category) && is_by_card(payment) && !is_food_box;
-    !is_visit && !NEVER.contains(&payment.category)
+    let is_visit =
+        VISIT_CATEGORIES.contains(&payment.category) && is_by_card(payment) && !is_food_box;
+    !is_visit && !NON_CONTRACT_CATEGORIES.contains(&payment.category)
 }
 
 /// Whether the larger amount exceeds the smaller by at most `percent`.
-fn is_within(a: Decimal, b: Decimal, percent: i64) -> bool {
+fn is_within_percent(a: Decimal, b: Decimal, percent: i64) -> bool {
     a == b || a.max(b) <= a.min(b) * Decimal::new(100 + percent, 2)
 }
 
 /// Follows a rhythm backwards from one payment, and returns the indexes, oldest first.
-fn follow(candidates: &[Paid<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
+fn follow_rhythm(candidates: &[Candidate<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
     let mut chain = vec![last];
     let mut length_at_last_pause = None;
     let mut current = last;
     loop {
         // Pauses that follow each other closely are a slower rhythm.
         let may_pause = length_at_last_pause.is_none_or(|length| chain.len() >= length + 4);
-        let intervals_max = if may_pause { 1 + rhythm.pause_max() } else { 1 };
+        let intervals_max = if may_pause {
+            1 + rhythm.skipped_payments_max()
+        } else {
+            1
+        };
         let previous = (1..=intervals_max).find_map(|intervals| {
-            Some((intervals, before(candidates, current, rhythm, intervals)?))
+            Some((
+                intervals,
+                find_previous(candidates, current, rhythm, intervals)?,
+            ))
         });
         let Some((intervals, earlier)) = previous else {
             break;
@@ -226,13 +239,18 @@ fn follow(candidates: &[Paid<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
 
 /// Finds the unassigned payment that lies `intervals` before the one at `index`, and has the
 /// nearest amount.
-fn before(candidates: &[Paid<'_>], index: usize, rhythm: Rhythm, intervals: i64) -> Option<usize> {
+fn find_previous(
+    candidates: &[Candidate<'_>],
+    index: usize,
+    rhythm: Rhythm,
+    intervals: i64,
+) -> Option<usize> {
     let later = &candidates[index];
     let amount = later.payment.amount;
     let due = later.day - rhythm.days(intervals);
 
     let (earlier_index, earlier) = near_day(candidates, due, rhythm)
-        .filter(|(_, candidate)| !candidate.is_taken)
+        .filter(|(_, candidate)| !candidate.is_assigned)
         .min_by_key(|(_, candidate)| {
             let amount_distance = (candidate.payment.amount - amount).abs();
             (amount_distance, (candidate.day - due).abs())
@@ -242,14 +260,14 @@ fn before(candidates: &[Paid<'_>], index: usize, rhythm: Rhythm, intervals: i64)
         return Some(earlier_index);
     }
 
-    let is_similar = if may_vary(later.payment) {
-        rhythm == Months(1) || is_within(former_amount, amount, 200)
+    let is_similar = if may_vary_in_amount(later.payment) {
+        rhythm == Months(1) || is_within_percent(former_amount, amount, 200)
     } else if is_bill(later.payment) {
-        is_within(former_amount, amount, 60)
+        is_within_percent(former_amount, amount, 60)
     } else {
         // Among the purchases in a shop, some amount near the price is always found.
         let is_adjacent_or_punctual = index - earlier_index == 1 || (earlier.day - due).abs() <= 2;
-        is_within(former_amount, amount, 50) && is_adjacent_or_punctual
+        is_within_percent(former_amount, amount, 50) && is_adjacent_or_punctual
     };
     if !is_similar {
         return None;
@@ -267,11 +285,11 @@ fn before(candidates: &[Paid<'_>], index: usize, rhythm: Rhythm, intervals: i64)
 
 /// The candidates within the rhythm's tolerance of `day`, with their indexes.
 fn near_day<'c, 'p>(
-    candidates: &'c [Paid<'p>],
+    candidates: &'c [Candidate<'p>],
     day: i64,
     rhythm: Rhythm,
-) -> impl Iterator<Item = (usize, &'c Paid<'p>)> {
-    let tolerance = rhythm.slack();
+) -> impl Iterator<Item = (usize, &'c Candidate<'p>)> {
+    let tolerance = rhythm.tolerance_days();
     let first = candidates.partition_point(|candidate| candidate.day < day - tolerance);
     candidates
         .iter()
@@ -281,7 +299,7 @@ fn near_day<'c, 'p>(
 }
 
 impl<'p> Series<'p> {
-    fn new(rhythm: Rhythm, candidates: &[Paid<'p>], chain: &[usize]) -> Self {
+    fn new(rhythm: Rhythm, candidates: &[Candidate<'p>], chain: &[usize]) -> Self {
         let (positions, payments) = chain
             .iter()
             .map(|index| (candidates[*index].position, candidates[*index].payment))
@@ -290,14 +308,14 @@ impl<'p> Series<'p> {
             rhythm,
             positions,
             payments,
-            pauses: Vec::new(),
+            paused_months: Vec::new(),
         };
 
         // Payments every four weeks drift through the month, and monthly ones through the week.
-        if rhythm == Months(1) && series.spread(Weeks(4)) + 2 < series.spread(rhythm) {
+        if rhythm == Months(1) && series.spread_days(Weeks(4)) + 2 < series.spread_days(rhythm) {
             series.rhythm = Weeks(4);
         } else if rhythm == Months(1) {
-            series.pauses = series.months_never_paid();
+            series.paused_months = series.months_never_paid();
         }
         series
     }
@@ -310,7 +328,8 @@ impl<'p> Series<'p> {
         let mut last_month = 0;
         for pair in self.payments.windows(2) {
             let intervals =
-                usize::try_from(self.rhythm.count(pair[0].day, pair[1].day)).unwrap_or(1);
+                usize::try_from(self.rhythm.intervals_between(pair[0].day, pair[1].day))
+                    .unwrap_or(1);
             for skipped in last_month + 1..last_month + intervals {
                 skips[skipped % 12] += 1;
             }
@@ -325,17 +344,17 @@ impl<'p> Series<'p> {
                 // Count back from the last payment, since the next one is counted on from it.
                 let day = self
                     .rhythm
-                    .after(self.last().day, month as i64 - last_month as i64);
+                    .add_intervals(self.last().day, month as i64 - last_month as i64);
                 months.push(day.month());
             }
         }
         months
     }
 
-    fn spread(&self, rhythm: Rhythm) -> i64 {
-        let latest = self.payments.iter().tail(JUDGED);
+    fn spread_days(&self, rhythm: Rhythm) -> i64 {
+        let latest = self.payments.iter().tail(JUDGED_PAYMENTS);
         let days: Vec<Date> = latest.map(|payment| payment.day).collect();
-        rhythm.spread(&days)
+        rhythm.spread_days(&days)
     }
 
     fn amounts(&self) -> impl Iterator<Item = Decimal> {
@@ -343,12 +362,12 @@ impl<'p> Series<'p> {
     }
 
     /// Whether the price seldom changes.
-    fn is_steady(&self) -> bool {
+    fn has_steady_price(&self) -> bool {
         let last = self.last();
         let length = self.payments.len();
         let mut pairs = self.amounts().tuple_windows();
         if self.rhythm == Months(12) && (is_bill(last) || last.category == SERVICES) {
-            return pairs.all(|(a, b)| is_within(a, b, 25));
+            return pairs.all(|(a, b)| is_within_percent(a, b, 25));
         }
 
         // A price in a foreign currency varies with the exchange rate.
@@ -359,7 +378,7 @@ impl<'p> Series<'p> {
             0
         };
         let changes = pairs
-            .filter(|(a, b)| !is_within(*a, *b, tolerance_percent))
+            .filter(|(a, b)| !is_within_percent(*a, *b, tolerance_percent))
             .count();
 
         let years = (length + 2).div_ceil(usize::from(self.rhythm.per_year()).max(3));
@@ -374,26 +393,29 @@ impl<'p> Series<'p> {
 
     /// Whether these payments look automatic. `chain` has their indexes in `candidates`, which are
     /// all payments to the payee.
-    fn counts(&self, candidates: &[Paid<'_>], chain: &[usize]) -> bool {
+    fn looks_automatic(&self, candidates: &[Candidate<'_>], chain: &[usize]) -> bool {
         let last = self.last();
         let length = chain.len();
-        let due_count = self.rhythm.count(self.payments[0].day, last.day) + 1;
+        let due_count = self
+            .rhythm
+            .intervals_between(self.payments[0].day, last.day)
+            + 1;
         let has_most_due_payments = 4 * length as i64 > 3 * due_count;
         if length < self.length_min() || !self.is_punctual() || !has_most_due_payments {
             return false;
         }
 
         let others: Vec<&Payment> = (chain[0]..chain[length - 1])
-            .filter(|index| !candidates[*index].is_taken && chain.binary_search(index).is_err())
+            .filter(|index| !candidates[*index].is_assigned && chain.binary_search(index).is_err())
             .map(|index| candidates[index].payment)
             .collect();
-        if !self.is_steady() {
-            let others_max = if METERED.contains(&last.category) {
+        if !self.has_steady_price() {
+            let others_max = if METERED_CATEGORIES.contains(&last.category) {
                 length
             } else {
                 length / 3
             };
-            return may_vary(last)
+            return may_vary_in_amount(last)
                 && matches!(self.rhythm, Months(_))
                 && others.len() <= others_max;
         }
@@ -423,7 +445,7 @@ impl<'p> Series<'p> {
             Weeks(1 | 2) => 6,
             Months(12) => 2,
             Months(6) => 3,
-            _ if self.is_steady() => 3,
+            _ if self.has_steady_price() => 3,
             _ => 4,
         }
     }
@@ -431,10 +453,10 @@ impl<'p> Series<'p> {
     /// Whether the payments are close enough to their due days.
     fn is_punctual(&self) -> bool {
         let last = self.last();
-        let spread = self.spread(self.rhythm);
+        let spread = self.spread_days(self.rhythm);
         match self.rhythm {
-            Months(_) if is_ordered(last) && self.is_steady() => true,
-            Months(_) if is_bill(last) => spread <= 2 * self.rhythm.slack(),
+            Months(_) if is_standing_payment(last) && self.has_steady_price() => true,
+            Months(_) if is_bill(last) => spread <= 2 * self.rhythm.tolerance_days(),
             // A person makes a transfer by hand, and less punctually.
             Months(1) if last.means == Some(Means::Transfer) && self.payments.len() > 4 => {
                 spread <= 2 * BOOKING_DAYS
@@ -447,18 +469,20 @@ impl<'p> Series<'p> {
 
     /// Whether a series with a steady price may have arisen by chance, given the number of other
     /// payments to the payee during it.
-    fn may_be_coincidence(&self, candidates: &[Paid<'_>], other_count: usize) -> bool {
+    fn may_be_coincidence(&self, candidates: &[Candidate<'_>], other_count: usize) -> bool {
         let last = self.last();
         let length = self.payments.len();
-        let is_billed = BILLED.contains(&last.category);
+        let is_billed = BILLED_CATEGORIES.contains(&last.category);
 
         if self.rhythm == Months(12) {
             // A present to somebody comes each year too, and a small fee may come twice by chance.
             let is_present = last.category == TRANSFERS;
             let is_small = last.amount < PRICE_MIN.into() && !is_billed;
-            return is_present || is_small || (other_count > 3 && !self.is_lone_price(candidates));
+            return is_present
+                || is_small
+                || (other_count > 3 && !self.has_distinct_price(candidates));
         }
-        if is_billed || length >= JUDGED || other_count == 0 {
+        if is_billed || length >= JUDGED_PAYMENTS || other_count == 0 {
             return false;
         }
 
@@ -468,19 +492,21 @@ impl<'p> Series<'p> {
         }
         let at_same_price = candidates
             .iter()
-            .filter(|candidate| !candidate.is_taken && candidate.payment.amount == last.amount);
+            .filter(|candidate| !candidate.is_assigned && candidate.payment.amount == last.amount);
         at_same_price.count() > length + length / 4
     }
 
     /// Whether payments a year apart stand out among many others to the payee: by their amount and
     /// their exact day, or as a policy that is far more expensive than all that is paid each month.
-    fn is_lone_price(&self, candidates: &[Paid<'_>]) -> bool {
+    fn has_distinct_price(&self, candidates: &[Candidate<'_>]) -> bool {
         let last = self.last();
-        let is_billed = BILLED.contains(&last.category);
+        let is_billed = BILLED_CATEGORIES.contains(&last.category);
         let count_within = |percent| {
             candidates
                 .iter()
-                .filter(|candidate| is_within(candidate.payment.amount, last.amount, percent))
+                .filter(|candidate| {
+                    is_within_percent(candidate.payment.amount, last.amount, percent)
+                })
                 .count()
         };
 
@@ -491,7 +517,8 @@ impl<'p> Series<'p> {
             return false;
         }
 
-        let is_on_exact_day = !VISITS.contains(&last.category) && self.spread(self.rhythm) <= 3;
+        let is_on_exact_day =
+            !VISIT_CATEGORIES.contains(&last.category) && self.spread_days(self.rhythm) <= 3;
         count_within(0) == self.payments.len() && (is_billed || is_on_exact_day)
     }
 
@@ -503,20 +530,20 @@ impl<'p> Series<'p> {
     pub(super) fn per_year(&self) -> u8 {
         self.rhythm
             .per_year()
-            .saturating_sub(self.pauses.len() as u8)
+            .saturating_sub(self.paused_months.len() as u8)
     }
 
     /// The day on which the next payment is expected.
-    pub(super) fn next(&self) -> Date {
-        let after = |count| self.rhythm.after(self.last().day, count);
+    pub(super) fn next_due_day(&self) -> Date {
+        let after = |count| self.rhythm.add_intervals(self.last().day, count);
         (1..12)
             .map(after)
-            .find(|day| !self.pauses.contains(&day.month()))
+            .find(|day| !self.paused_months.contains(&day.month()))
             .unwrap_or(after(1))
     }
 
     /// The price, and if it last went up, the former price and the first day of the new one.
-    pub(super) fn price(&self) -> (Decimal, Option<(Decimal, Date)>) {
+    pub(super) fn price_and_rise(&self) -> (Decimal, Option<(Decimal, Date)>) {
         let mut runs: Vec<&[&Payment]> = self
             .payments
             .chunk_by(|a, b| a.amount == b.amount)
@@ -527,7 +554,7 @@ impl<'p> Series<'p> {
         if let [.., steady, outlier] = runs[..]
             && (steady.len() > 2
                 && outlier.len() == 1
-                && !is_within(amount(steady), amount(outlier), 60))
+                && !is_within_percent(amount(steady), amount(outlier), 60))
         {
             runs.pop();
         }
@@ -536,8 +563,8 @@ impl<'p> Series<'p> {
             return (self.last().amount, None);
         };
 
-        let is_slow = self.rhythm.per_year() <= 2 && !may_vary(self.last());
-        let is_steady = self.is_steady();
+        let is_slow = self.rhythm.per_year() <= 2 && !may_vary_in_amount(self.last());
+        let is_steady = self.has_steady_price();
         let former = match earlier {
             [.., former]
                 if former.len() > 1 || (is_steady && (is_slow || self.rhythm == Months(12))) =>

@@ -19,10 +19,10 @@ fn payment(day: Date, cents: i64, means: Means, category: &'static str) -> Payme
         day,
         amount: Decimal::new(cents, 2),
         currency: "EUR".into(),
-        payee: allod_formats::payee::of("Ondelle", "").map(Into::into),
+        payee: allod_formats::payee::from_label("Ondelle", "").map(Into::into),
         category,
         is_guessed: true,
-        is_foreign: false,
+        is_from_company: false,
         means: Some(means),
     }
 }
@@ -42,7 +42,7 @@ impl Payee {
     /// weekend.
     fn pays(mut self, first: &str, rhythm: Rhythm, cents: impl Fn(i64) -> i64) -> Self {
         for count in (0..120).filter(|count| cents(*count) != 0) {
-            let mut day = rhythm.after(date(first), count);
+            let mut day = rhythm.add_intervals(date(first), count);
             while matches!(day.weekday(), Weekday::Saturday | Weekday::Sunday) {
                 day = day.tomorrow().unwrap();
             }
@@ -76,7 +76,7 @@ impl Payee {
 
         let text = |one: &Contract| {
             let rise = one
-                .rise
+                .price_rise
                 .map(|(before, _)| format!(" after {before}"))
                 .unwrap_or_default();
             format!("{} x {}{rise}", one.per_year, one.price)
@@ -94,7 +94,7 @@ impl Payee {
 
 #[test]
 fn each_rhythm_is_found_on_any_day_by_debit_and_by_card() {
-    for rhythm in Rhythm::FOLLOWED.into_iter().chain([Weeks(4)]) {
+    for rhythm in Rhythm::CANDIDATES.into_iter().chain([Weeks(4)]) {
         for (day, means) in (1..=28).flat_map(|day| [(day, DirectDebit), (day, Card)]) {
             let payee =
                 Payee::new(means, "leisure").pays(&format!("25-01-{day:02}"), rhythm, |_| 2_999);

@@ -8,7 +8,7 @@ use std::{
 };
 
 use allod_formats::{
-    import::mail::{is_filler, key},
+    import::mail::{is_filler, name_key},
     payee::{
         self, Payee, brands,
         category::{OTHER, TRANSFERS},
@@ -18,31 +18,31 @@ use rust_decimal::Decimal;
 
 use super::{Change, Correction, Corrections};
 use crate::{
-    INCOME, OWN, Payment,
+    INCOME, OWN_TRANSFER, Payment,
     contracts::Contract,
     movement::{Movement, Role},
 };
 
 /// A payee takes over the correction of an older name only if at least this many letters are the
 /// same.
-const ADOPTED_MIN: usize = 5;
+const LEGACY_MATCH_MIN_BYTES: usize = 5;
 
 /// What the corrections mean for the payments to one payee.
-struct Effect {
+struct PayeeCorrection {
     /// The payee in the sums, if it was renamed or merged.
     payee: Option<Arc<Payee>>,
     category: Option<&'static str>,
     /// A better guess, for the payments that have no category.
-    likely: Option<&'static str>,
+    likely_category: Option<&'static str>,
 }
 
 /// One payee as it was guessed, with how often each known category was guessed for it.
-struct Guessed {
+struct GuessedPayee {
     payee: Arc<Payee>,
     category_counts: BTreeMap<&'static str, usize>,
 }
 
-impl Guessed {
+impl GuessedPayee {
     fn most_common_category(&self) -> Option<&'static str> {
         let (category, _) = self
             .category_counts
@@ -52,7 +52,7 @@ impl Guessed {
     }
 }
 
-impl Effect {
+impl PayeeCorrection {
     fn apply_to(&self, payment: &mut Payment) {
         if self.payee.is_some() {
             payment.payee.clone_from(&self.payee);
@@ -64,7 +64,7 @@ impl Effect {
         if let Some(category) = self.category {
             payment.category = category;
             payment.is_guessed = false;
-        } else if let Some(likely) = self.likely
+        } else if let Some(likely) = self.likely_category
             && is_unknown(payment.category)
         {
             payment.category = likely;
@@ -73,15 +73,15 @@ impl Effect {
 }
 
 /// The payees of the movements, sorted by key.
-fn guessed_payees(movements: &[Movement]) -> Vec<Guessed> {
-    let mut by_key: BTreeMap<&str, Guessed> = BTreeMap::new();
+fn guessed_payees(movements: &[Movement]) -> Vec<GuessedPayee> {
+    let mut by_key: BTreeMap<&str, GuessedPayee> = BTreeMap::new();
     for movement in movements {
         let payment = &movement.payment;
         let Some(payee) = &payment.payee else {
             continue;
         };
 
-        let guessed = by_key.entry(&payee.key).or_insert_with(|| Guessed {
+        let guessed = by_key.entry(&payee.key).or_insert_with(|| GuessedPayee {
             payee: Arc::clone(payee),
             category_counts: BTreeMap::new(),
         });
@@ -97,15 +97,15 @@ fn is_unknown(category: &str) -> bool {
 }
 
 /// Gives the movements whose category the person set the role that follows from it.
-pub(crate) fn settle_roles(movements: &mut [Movement]) {
+pub(crate) fn assign_corrected_roles(movements: &mut [Movement]) {
     for movement in movements
         .iter_mut()
         .filter(|movement| !movement.payment.is_guessed)
     {
         movement.role = match movement.role {
-            _ if movement.payment.category == OWN => Role::Own,
+            _ if movement.payment.category == OWN_TRANSFER => Role::Own,
             _ if !movement.is_credit => Role::Spent,
-            _ if movement.is_said_refund || movement.payment.category == INCOME => Role::Income,
+            _ if movement.is_marked_refund || movement.payment.category == INCOME => Role::Income,
             Role::Own => Role::Income,
             role => role,
         };
@@ -120,9 +120,9 @@ impl Corrections {
         }
 
         let guessed = guessed_payees(movements);
-        self.adopt(&guessed);
-        let effects = self.effects(&guessed);
-        let category_by_record = self.single_payments();
+        self.match_legacy_corrections(&guessed);
+        let effects = self.corrections_by_payee(&guessed);
+        let category_by_record = self.categories_by_record();
 
         for movement in movements {
             let payment = &mut movement.payment;
@@ -132,8 +132,8 @@ impl Corrections {
                 payment.category = category;
                 payment.is_guessed = false;
                 movement.has_own_category = true;
-                movement.is_said_refund =
-                    movement.is_credit && category != OWN && category != INCOME;
+                movement.is_marked_refund =
+                    movement.is_credit && category != OWN_TRANSFER && category != INCOME;
             }
 
             let effect = payment
@@ -147,7 +147,7 @@ impl Corrections {
     }
 
     /// The categories that the person gave to single payments, by record id.
-    fn single_payments(&self) -> HashMap<&str, &'static str> {
+    fn categories_by_record(&self) -> HashMap<&str, &'static str> {
         let mut categories = HashMap::new();
         for correction in &self.all {
             if let Change::Payment(record, category) = &correction.change {
@@ -158,18 +158,21 @@ impl Corrections {
     }
 
     /// The effect of the corrections on each payee, by its key.
-    fn effects<'g>(&self, payees: &'g [Guessed]) -> HashMap<&'g str, Effect> {
+    fn corrections_by_payee<'g>(
+        &self,
+        payees: &'g [GuessedPayee],
+    ) -> HashMap<&'g str, PayeeCorrection> {
         let mut effects = HashMap::new();
-        let mut members_by_company = BTreeMap::<usize, Vec<&Guessed>>::new();
+        let mut members_by_company = BTreeMap::<usize, Vec<&GuessedPayee>>::new();
         for guessed in payees {
-            if let Some(index) = self.place_of(&guessed.payee) {
+            if let Some(index) = self.index_of_payee(&guessed.payee) {
                 members_by_company.entry(index).or_default().push(guessed);
             }
-            if let Some(likely) = self.category_of_its_beginning(&guessed.payee) {
-                let effect = Effect {
+            if let Some(likely) = self.category_of_prefix(&guessed.payee) {
+                let effect = PayeeCorrection {
                     payee: None,
                     category: None,
-                    likely: Some(likely),
+                    likely_category: Some(likely),
                 };
                 effects.insert(guessed.payee.key.as_str(), effect);
             }
@@ -180,20 +183,20 @@ impl Corrections {
             // The target of the merges comes first, and payees that the company does not list come
             // last.
             members.sort_by_cached_key(|member| {
-                let member_key = key(&member.payee.name);
+                let member_key = name_key(&member.payee.name);
                 let position = company.keys.iter().position(|known| *known == member_key);
                 position.unwrap_or(usize::MAX)
             });
 
-            let name = company.shown();
+            let name = company.display_name();
             let payee = name.map(|name| renamed_payee(&members[0].payee, name));
             let likely = name.and_then(|name| guess_merged_category(&members, name));
             for member in members {
                 let member_key = member.payee.key.as_str();
-                let effect = Effect {
+                let effect = PayeeCorrection {
                     payee: payee.clone(),
                     category: company.category,
-                    likely: likely.or_else(|| effects.get(member_key)?.likely),
+                    likely_category: likely.or_else(|| effects.get(member_key)?.likely_category),
                 };
                 effects.insert(member_key, effect);
             }
@@ -202,29 +205,33 @@ impl Corrections {
     }
 
     /// The category of a corrected payee whose name is a prefix of this one's, as when a label adds
-    /// a town that Allod does not know. A prefix of one word is too short. It is never [`OWN`],
-    /// since money leaves the sums only if the person chose that.
-    fn category_of_its_beginning(&self, payee: &Payee) -> Option<&'static str> {
+    /// a town that Allod does not know. A prefix of one word is too short. It is never
+    /// [`OWN_TRANSFER`], since money leaves the sums only if the person chose that.
+    fn category_of_prefix(&self, payee: &Payee) -> Option<&'static str> {
         let prefixes = payee
             .key
             .match_indices(' ')
             .skip(1)
             .map(|(end, _)| &payee.key[..end]);
         prefixes
-            .filter_map(|prefix| self.about(&key(prefix))?.category)
+            .filter_map(|prefix| self.find(&name_key(prefix))?.category)
             .last()
-            .filter(|category| *category != OWN)
+            .filter(|category| *category != OWN_TRANSFER)
     }
 
     /// Finds the payees that the merges and removals of an older Allod meant. That version left
     /// towns and the words of banks in their names.
-    fn adopt(&mut self, payees: &[Guessed]) {
+    fn match_legacy_corrections(&mut self, payees: &[GuessedPayee]) {
         let present: HashMap<String, &Payee> = payees
             .iter()
-            .map(|guessed| (key(&guessed.payee.name), &*guessed.payee))
+            .map(|guessed| (name_key(&guessed.payee.name), &*guessed.payee))
             .collect();
 
-        for correction in self.all.iter().filter(|correction| correction.at.is_none()) {
+        for correction in self
+            .all
+            .iter()
+            .filter(|correction| correction.made_at.is_none())
+        {
             for former in &correction.keys {
                 if present.contains_key(former) {
                     continue;
@@ -234,7 +241,8 @@ impl Corrections {
                     .filter(|current| present.contains_key(current))
                     .or_else(|| find_shortened_key(former, &present));
                 if let Some(current) = current {
-                    self.adopted.insert(current, self.places[former]);
+                    self.index_by_legacy_key
+                        .insert(current, self.index_by_id[former]);
                 }
             }
         }
@@ -242,18 +250,18 @@ impl Corrections {
 
     /// Whether the person marked the payee with this key as a contract, or as none.
     pub(crate) fn is_contract(&self, payee_key: &str) -> Option<bool> {
-        self.about(&key(payee_key))?.is_contract
+        self.find(&name_key(payee_key))?.is_contract
     }
 
     /// Drops each regular payment that the person marked as not being a contract. Its price may
     /// have changed by a tenth since.
-    pub(crate) fn drop_denied(&self, contracts: &mut Vec<Contract>) {
+    pub(crate) fn drop_denied_contracts(&self, contracts: &mut Vec<Contract>) {
         for company in &self.companies {
-            for price in &company.no_contracts {
+            for price in &company.denied_contract_prices {
                 let nearest = contracts
                     .iter()
                     .enumerate()
-                    .filter(|(_, contract)| company.keys.contains(&key(&contract.name)))
+                    .filter(|(_, contract)| company.keys.contains(&name_key(&contract.name)))
                     .map(|(index, contract)| (price_distance(contract, *price), index))
                     .min();
                 if let Some((distance, index)) = nearest
@@ -276,7 +284,7 @@ fn renamed_payee(payee: &Payee, name: &str) -> Arc<Payee> {
 
 /// What is merged into a known company, or renamed to one, is most likely of that company's
 /// category.
-fn guess_merged_category(members: &[&Guessed], name: &str) -> Option<&'static str> {
+fn guess_merged_category(members: &[&GuessedPayee], name: &str) -> Option<&'static str> {
     members
         .iter()
         .find_map(|member| member.most_common_category())
@@ -288,8 +296,8 @@ fn key_from_merged_name(correction: &Correction, former: &str) -> Option<String>
     let Change::Merge(names) = &correction.change else {
         return None;
     };
-    let name = names.iter().find(|name| key(name) == former)?;
-    Some(key(&payee::of("", name)?.name))
+    let name = names.iter().find(|name| name_key(name) == former)?;
+    Some(name_key(&payee::from_label("", name)?.name))
 }
 
 /// Finds the longest prefix of `former` that is a present payee's key, or else the longest such
@@ -305,7 +313,7 @@ fn find_shortened_key(former: &str, present: &HashMap<String, &Payee>) -> Option
 
     for (name, rest) in prefixes.chain(suffixes) {
         // A removal of "Orange Pressée" must not take Orange off the list.
-        if name.len() >= ADOPTED_MIN
+        if name.len() >= LEGACY_MATCH_MIN_BYTES
             && let Some(payee) = present.get(name)
             && (is_filler(rest) || brands::find(&payee.name, None).is_none())
         {
@@ -317,7 +325,7 @@ fn find_shortened_key(former: &str, present: &HashMap<String, &Payee>) -> Option
 
 /// How far a contract's price is from `price`. It is zero if that was the price before its rise.
 fn price_distance(contract: &Contract, price: Decimal) -> Decimal {
-    match contract.rise {
+    match contract.price_rise {
         Some((former, _)) if former == price => Decimal::ZERO,
         _ => (contract.price - price).abs(),
     }

@@ -13,23 +13,23 @@
 //! Older homes have merges and removals without `called` and `at`, and their removals list `c-` ids
 //! among the keys.
 
-use allod_formats::time_text::{known_time, parse_rfc3339};
+use allod_formats::time_text::{format_sortable, parse_rfc3339};
 use allod_protocol::model::{
     time::Timestamp,
     value::{Scalar, Value},
 };
 use rust_decimal::Decimal;
 
-use crate::{INCOME, amount, categories::category_named, row::Row};
+use crate::{INCOME, categories::parse_category, parse_amount, row::Row};
 
 /// A `company` record is a correction if it has one of these fields, which lists its keys.
-pub const MARKS: [&str; 3] = [MERGED, REMOVED, PAYEES];
+pub const MARKER_FIELDS: [&str; 3] = [MERGED, REMOVED, PAYEES];
 const MERGED: &str = "merged";
 const REMOVED: &str = "removed";
 const PAYEES: &str = "payees";
 
 /// The fields of a record.
-pub type Written = Vec<(&'static str, Value)>;
+pub type RecordFields = Vec<(&'static str, Value)>;
 
 /// What a correction says.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,10 +44,10 @@ pub enum Change {
     Payment(String, &'static str),
     Contract(bool),
     /// Its regular payment of about this amount is no contract.
-    NoContractAt(Decimal),
+    NoContractAtPrice(Decimal),
     NoCompany,
     /// Allod does not ask about its category again.
-    Leave,
+    Skip,
 }
 
 /// One correction that the person made to one company.
@@ -56,11 +56,11 @@ pub struct Correction {
     /// The id of its record.
     pub id: String,
     /// Unique in a home, since it orders the corrections. Those of an older Allod have none.
-    pub at: Option<Timestamp>,
+    pub made_at: Option<Timestamp>,
     /// The name that Allod gave the company.
     pub name: String,
     /// The name that the person saw.
-    pub called: String,
+    pub displayed_name: String,
     pub keys: Vec<String>,
     /// `c-` ids.
     pub peers: Vec<String>,
@@ -70,12 +70,12 @@ pub struct Correction {
 impl Correction {
     /// Reads a `company` record. Returns `None` if it is no correction, or one that this Allod does
     /// not know.
-    pub(crate) fn read(row: &Row) -> Option<Self> {
+    pub(crate) fn from_row(row: &Row) -> Option<Self> {
         if row.is_given() {
             return None;
         }
 
-        let (marker, ids) = MARKS
+        let (marker, ids) = MARKER_FIELDS
             .into_iter()
             .find_map(|marker| Some((marker, list_field(row, marker)?)))?;
         let change = match marker {
@@ -93,8 +93,8 @@ impl Correction {
             .unwrap_or_default();
         Some(Self {
             id: row.id.clone(),
-            at: parse_rfc3339(row.label("at")),
-            called: text_field(row, "called").unwrap_or(name.clone()),
+            made_at: parse_rfc3339(row.short_text("at")),
+            displayed_name: text_field(row, "called").unwrap_or(name.clone()),
             name,
             keys,
             peers,
@@ -102,9 +102,9 @@ impl Correction {
         })
     }
 
-    /// The fields from which [`Self::read`] gives this correction again.
+    /// The fields from which [`Self::from_row`] gives this correction again.
     #[must_use]
-    pub fn written(&self) -> Written {
+    pub fn to_fields(&self) -> RecordFields {
         let list =
             |texts: &[String]| Value::List(texts.iter().cloned().map(Scalar::Text).collect());
         let (marker, mut fields) = match &self.change {
@@ -126,26 +126,26 @@ impl Correction {
                     Value::text(if *is_contract { "yes" } else { "no" }),
                 )],
             ),
-            Change::NoContractAt(price) => (
+            Change::NoContractAtPrice(price) => (
                 PAYEES,
                 vec![("no_contract", Value::text(price.to_string()))],
             ),
-            Change::Leave => (PAYEES, Vec::new()),
+            Change::Skip => (PAYEES, Vec::new()),
         };
 
         fields.extend([
             (marker, list(&self.keys)),
             ("name", Value::text(&self.name)),
         ]);
-        if self.called != self.name {
-            fields.push(("called", Value::text(&self.called)));
+        if self.displayed_name != self.name {
+            fields.push(("called", Value::text(&self.displayed_name)));
         }
         if !self.peers.is_empty() {
             fields.push(("relationships", list(&self.peers)));
         }
 
-        if let Some(made_at) = self.at {
-            fields.push(("at", Value::text(known_time(made_at))));
+        if let Some(made_at) = self.made_at {
+            fields.push(("at", Value::text(format_sortable(made_at))));
         }
         fields
     }
@@ -153,22 +153,22 @@ impl Correction {
 
 /// Reads the change of a record that lists its keys in `payees`.
 fn read_payee_change(row: &Row) -> Option<Change> {
-    let has_field = |field| !row.label(field).is_empty();
+    let has_field = |field| !row.short_text(field).is_empty();
 
     if let Some(record) = text_field(row, "payment") {
         let category = match row.text("category") {
             INCOME => INCOME,
-            category => category_named(category)?,
+            category => parse_category(category)?,
         };
         Some(Change::Payment(record, category))
     } else if has_field("category") {
-        category_named(row.text("category")).map(Change::Category)
+        parse_category(row.text("category")).map(Change::Category)
     } else if has_field("contract") {
         Some(Change::Contract(row.text("contract") == "yes"))
     } else if has_field("no_contract") {
-        amount(row.label("no_contract")).map(Change::NoContractAt)
+        parse_amount(row.short_text("no_contract")).map(Change::NoContractAtPrice)
     } else {
-        Some(text_field(row, "renamed").map_or(Change::Leave, Change::Rename))
+        Some(text_field(row, "renamed").map_or(Change::Skip, Change::Rename))
     }
 }
 
@@ -179,7 +179,7 @@ fn list_field(row: &Row, field: &str) -> Option<Vec<String>> {
 
 /// A field's text, unless it is empty.
 fn text_field(row: &Row, field: &str) -> Option<String> {
-    let text = row.label(field);
+    let text = row.short_text(field);
     if text.is_empty() {
         None
     } else {

@@ -5,7 +5,7 @@ use allod_protocol::model::time::Timestamp;
 
 use super::*;
 use crate::{
-    Books, INCOME, OWN,
+    Books, INCOME, OWN_TRANSFER,
     row::{Cell, Row},
 };
 
@@ -14,7 +14,7 @@ fn row(id: &str, cells: impl IntoIterator<Item = (impl Into<String>, String)>) -
         let typed = text.strip_prefix("typed:");
         Cell {
             field,
-            of: None,
+            value_type: None,
             is_typed: typed.is_some(),
             text: typed.unwrap_or(&text).to_owned(),
         }
@@ -34,11 +34,11 @@ fn row(id: &str, cells: impl IntoIterator<Item = (impl Into<String>, String)>) -
 /// A correction of the companies with these names.
 fn said(names: &[&str], change: Change) -> Correction {
     let name = names[0].to_owned();
-    let keys = names.iter().map(|name| key(name)).collect();
+    let keys = names.iter().map(|name| name_key(name)).collect();
     Correction {
         id: String::new(),
-        at: None,
-        called: name.clone(),
+        made_at: None,
+        displayed_name: name.clone(),
         name,
         keys,
         peers: Vec::new(),
@@ -59,7 +59,7 @@ fn rename(who: &str, name: &str) -> Correction {
 
 fn in_order(all: &[Correction]) -> Vec<Correction> {
     let timed = |(one, at): (&Correction, u64)| Correction {
-        at: Some(Timestamp::from_millis(at)),
+        made_at: Some(Timestamp::from_millis(at)),
         ..one.clone()
     };
     all.iter().zip(1_700_000_000_000..).map(timed).collect()
@@ -92,14 +92,14 @@ fn books(lines: &str, corrections: &[Correction]) -> Books {
                 visit(&row(
                     "a",
                     correction
-                        .written()
+                        .to_fields()
                         .into_iter()
                         .map(|(field, value)| (field, text(value))),
                 ));
             }
         }
     };
-    Books::read("Camille Roussel", jiff::civil::date(2026, 12, 25), each)
+    Books::build("Camille Roussel", jiff::civil::date(2026, 12, 25), each)
 }
 
 /// Each payment and refund as `PAYEE CATEGORY AMOUNT`, with `?` after a guess.
@@ -197,19 +197,19 @@ fn an_own_account_is_neither_spending_nor_income_and_a_category_brings_a_guessed
         (
             before.payments.len(),
             before.income.len(),
-            before.left_out.len()
+            before.excluded.len()
         ),
         (1, 1, 1)
     );
 
     let corrections = [
-        said(&["Quinel"], Change::Category(OWN)),
+        said(&["Quinel"], Change::Category(OWN_TRANSFER)),
         said(&["Camille Roussel"], Change::Category("home")),
     ];
     let after = books(lines, &in_order(&corrections));
     assert_eq!(spending(&after), ["Camille Roussel home 90"]);
     assert_eq!(
-        (after.income.len(), after.left_out[0].amount),
+        (after.income.len(), after.excluded[0].amount),
         (0, 200.into())
     );
 }
@@ -224,10 +224,10 @@ fn any_one_correction_of_a_chain_can_be_undone() {
     ]);
     let names = |undone: usize| {
         let mut rest = chain.clone();
-        rest.retain(|one| one.at != chain.get(undone).and_then(|undone| undone.at));
-        let corrections = Corrections::of(rest);
+        rest.retain(|one| one.made_at != chain.get(undone).and_then(|undone| undone.made_at));
+        let corrections = Corrections::replay(rest);
         ["A", "B", "C"]
-            .map(|name| corrections.name(name).to_owned())
+            .map(|name| corrections.display_name(name).to_owned())
             .join(" ")
     };
     assert_eq!(
@@ -244,9 +244,9 @@ fn any_one_correction_of_a_chain_can_be_undone() {
 
 #[test]
 fn a_name_that_comes_back_by_an_undo_merges_nothing() {
-    let corrections = Corrections::of(in_order(&[rename("A", "Shop"), rename("B", "Shop")]));
+    let corrections = Corrections::replay(in_order(&[rename("A", "Shop"), rename("B", "Shop")]));
     assert_eq!(
-        [corrections.name("A"), corrections.name("B")],
+        [corrections.display_name("A"), corrections.display_name("B")],
         ["Shop", "B"]
     );
 }
@@ -283,7 +283,7 @@ fn one_of_two_contracts_can_be_denied() {
 
     let changes = [
         None,
-        Some(Change::NoContractAt(Decimal::new(85, 1))),
+        Some(Change::NoContractAtPrice(Decimal::new(85, 1))),
         Some(Change::Contract(false)),
     ];
     assert_eq!(changes.map(prices), ["9 41", "41", ""]);
@@ -308,7 +308,7 @@ fn the_corrections_of_an_older_allod_find_payees_whose_names_have_become_shorter
     let is_removed = |payee| {
         books
             .corrections
-            .about_payee(payee)
+            .find_by_payee(payee)
             .is_some_and(|said| said.is_removed)
     };
     assert_eq!(

@@ -5,21 +5,21 @@ use std::collections::BTreeMap;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
-use crate::{DAY_SECONDS, seconds_of};
+use crate::{DAY_SECONDS, unix_seconds_range};
 
 /// Two totals of one day that differ by less than a twentieth are taken to be the same energy.
 const SAME_WITHIN: Decimal = Decimal::from_parts(5, 0, 0, false, 2);
 
 /// The energy that one meter counted between two moments. It is a day's at most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reading {
+pub struct MeterReading {
     /// Seconds since 1970.
     pub start_s: i64,
     pub end_s: i64,
     pub kwh: Decimal,
 }
 
-impl Reading {
+impl MeterReading {
     /// Whether it is a whole day's, and so says nothing about the hours. The shortest day has 23 of
     /// them.
     #[must_use]
@@ -37,7 +37,7 @@ pub(super) struct Interval {
 }
 
 /// What one meter counted on one day.
-pub(super) struct Counted {
+pub(super) struct MeterDay {
     pub(super) meter: usize,
     pub(super) total: Decimal,
     /// They do not overlap. There are none if only the total covers the whole day.
@@ -50,8 +50,8 @@ pub(super) struct Counted {
 /// that have a name.
 #[derive(Default)]
 pub(super) struct DayCounts {
-    pub(super) named: Vec<Counted>,
-    pub(super) unnamed: Vec<Counted>,
+    pub(super) named: Vec<MeterDay>,
+    pub(super) unnamed: Vec<MeterDay>,
 }
 
 impl DayCounts {
@@ -63,7 +63,7 @@ impl DayCounts {
     }
 
     /// The side with the higher total, unless the other has the same energy in more readings.
-    fn into_most_detailed(self) -> Vec<Counted> {
+    fn into_most_detailed(self) -> Vec<MeterDay> {
         let (lower, higher) = if total(&self.named) <= total(&self.unnamed) {
             (self.named, self.unnamed)
         } else {
@@ -83,35 +83,38 @@ impl DayCounts {
 }
 
 /// The sum of these meters, or `None` if there are none.
-fn total(meters: &[Counted]) -> Option<Decimal> {
+fn total(meters: &[MeterDay]) -> Option<Decimal> {
     if meters.is_empty() {
         return None;
     }
     Some(meters.iter().map(|meter| meter.total).sum())
 }
 
-fn interval_count(meters: &[Counted]) -> usize {
+fn interval_count(meters: &[MeterDay]) -> usize {
     meters.iter().map(|meter| meter.intervals.len()).sum()
 }
 
 /// Returns the most detailed readings of each day, oldest first.
-pub(super) fn readings(days: BTreeMap<Date, DayCounts>, zone: &TimeZone) -> Vec<Reading> {
+pub(super) fn most_detailed_readings(
+    days: BTreeMap<Date, DayCounts>,
+    zone: &TimeZone,
+) -> Vec<MeterReading> {
     let mut all = Vec::new();
-    let mut by_meter = BTreeMap::<usize, Vec<Reading>>::new();
+    let mut by_meter = BTreeMap::<usize, Vec<MeterReading>>::new();
     for (day, counts) in days {
-        let Some((start_s, end_s)) = seconds_of(day, day, zone) else {
+        let Some((start_s, end_s)) = unix_seconds_range(day, day, zone) else {
             continue;
         };
 
         for counted in counts.into_most_detailed() {
             if counted.intervals.is_empty() {
-                all.push(Reading {
+                all.push(MeterReading {
                     start_s,
                     end_s,
                     kwh: counted.total,
                 });
             }
-            let readings = counted.intervals.into_iter().map(|interval| Reading {
+            let readings = counted.intervals.into_iter().map(|interval| MeterReading {
                 start_s: interval.start_s,
                 end_s: interval.end_s,
                 kwh: interval.amount,
@@ -124,7 +127,7 @@ pub(super) fn readings(days: BTreeMap<Date, DayCounts>, zone: &TimeZone) -> Vec<
         // Two files may put the same half hour on different days.
         readings.sort_by_key(|reading| (reading.start_s, -reading.end_s));
         readings.dedup_by(|next, previous| next.start_s < previous.end_s);
-        give_ends(&mut readings);
+        fill_missing_ends(&mut readings);
         all.append(&mut readings);
     }
 
@@ -134,7 +137,7 @@ pub(super) fn readings(days: BTreeMap<Date, DayCounts>, zone: &TimeZone) -> Vec<
 
 /// A reading whose file names no end comes with one second. It gets the meter's usual step, or less
 /// if the next reading begins sooner.
-fn give_ends(readings: &mut [Reading]) {
+fn fill_missing_ends(readings: &mut [MeterReading]) {
     let gaps: Vec<i64> = readings
         .windows(2)
         .map(|pair| pair[1].start_s - pair[0].start_s)

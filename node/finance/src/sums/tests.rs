@@ -53,28 +53,28 @@ fn each_sum_is_the_total_of_the_payments_that_it_opens() {
         date(2023, 2, 1)..=date(2024, 1, 31),
         date(2023, 3, 14)..=date(2023, 9, 9),
     ];
-    for (flow, days) in [Flow::Spending, Flow::Income, Flow::LeftOut]
+    for (flow, days) in [Flow::Spending, Flow::Income, Flow::Excluded]
         .into_iter()
         .flat_map(|flow| spans.iter().map(move |days| (flow, days)))
     {
         for (step, group) in [
-            (Step::Month, Group::Category),
-            (Step::Year, Group::Payee),
-            (Step::Day, Group::Nothing),
+            (PeriodLength::Month, GroupBy::Category),
+            (PeriodLength::Year, GroupBy::Payee),
+            (PeriodLength::Day, GroupBy::Nothing),
         ] {
-            let totals = books.totals(&Filter::of(flow, days.clone()), step, group);
+            let totals = books.totals(&Filter::new(flow, days.clone()), step, group);
             assert!(!totals.is_empty());
             for total in totals
                 .iter()
-                .filter(|total| group != Group::Payee || !total.group.is_empty())
+                .filter(|total| group != GroupBy::Payee || !total.group.is_empty())
             {
                 let filter = Filter {
                     flow,
                     days: total.period.0.max(*days.start())..=total.period.1.min(*days.end()),
-                    category: (group == Group::Category).then(|| total.group.to_owned()),
-                    payees: (group == Group::Payee).then(|| books.payees_named(total.group)),
+                    category: (group == GroupBy::Category).then(|| total.group.to_owned()),
+                    payees: (group == GroupBy::Payee).then(|| books.find_payees(total.group)),
                     currency: Some(total.currency.to_owned()),
-                    only: None,
+                    payment_indexes: None,
                 };
                 let lines = books.lines(&filter, 0, usize::MAX);
                 assert_eq!(
@@ -92,14 +92,14 @@ fn each_sum_is_the_total_of_the_payments_that_it_opens() {
 fn refunds_are_negative_currencies_stay_apart_and_pages_miss_nothing() {
     let books = books();
     let march = date(2023, 3, 1)..=date(2023, 3, 31);
-    let filter = Filter::of(Flow::Spending, march);
+    let filter = Filter::new(Flow::Spending, march);
     let said = |total: &Total<'_>| {
         format!(
             "{} {} {}+{}",
             total.amount, total.currency, total.count, total.refunds
         )
     };
-    let totals = books.totals(&filter, Step::Whole, Group::Nothing);
+    let totals = books.totals(&filter, PeriodLength::Whole, GroupBy::Nothing);
     assert_eq!(
         Vec::from_iter(totals.iter().map(said)),
         ["55.63 EUR 4+1", "7.05 GBP 1+0"]
@@ -115,7 +115,7 @@ fn refunds_are_negative_currencies_stay_apart_and_pages_miss_nothing() {
     assert!(
         books
             .lines(
-                &Filter::of(Flow::Spending, date(2023, 4, 1)..=date(2023, 3, 1)),
+                &Filter::new(Flow::Spending, date(2023, 4, 1)..=date(2023, 3, 1)),
                 0,
                 9
             )

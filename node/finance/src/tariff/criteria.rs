@@ -36,18 +36,18 @@ impl Verdict {
 
 /// Tests one criterion of an offer whose price is in `currency`.
 #[must_use]
-pub fn judge(
+pub fn evaluate_criterion(
     criterion: &Criterion,
     currency: &str,
     answers: &[(ComputedAnswer, Option<Scalar>)],
 ) -> Verdict {
-    match failure(criterion, currency, answers) {
+    match check_criterion(criterion, currency, answers) {
         Ok(()) => Verdict::Met,
         Err(verdict) => verdict,
     }
 }
 
-fn failure(
+fn check_criterion(
     criterion: &Criterion,
     currency: &str,
     answers: &[(ComputedAnswer, Option<Scalar>)],
@@ -60,12 +60,12 @@ fn failure(
         .ok_or(Verdict::Missing)?;
 
     if let Some(min) = criterion.min
-        && number(value, currency)? < min.millionths().ok_or(Verdict::Unknown)?
+        && to_millionths(value, currency)? < min.millionths().ok_or(Verdict::Unknown)?
     {
         return Err(Verdict::TooLow);
     }
     if let Some(max) = criterion.max
-        && number(value, currency)? > max.millionths().ok_or(Verdict::Unknown)?
+        && to_millionths(value, currency)? > max.millionths().ok_or(Verdict::Unknown)?
     {
         return Err(Verdict::TooHigh);
     }
@@ -79,7 +79,9 @@ fn failure(
         {
             area == expected || area.split('-').next() == Some(expected)
         }
-        (_, Some(expected)) => number(value, currency)? == number(expected, currency)?,
+        (_, Some(expected)) => {
+            to_millionths(value, currency)? == to_millionths(expected, currency)?
+        }
     };
     if is_same {
         Ok(())
@@ -89,7 +91,7 @@ fn failure(
 }
 
 /// A number, or an amount such as `1250 EUR`, in millionths.
-fn number(value: &Scalar, currency: &str) -> Result<i128, Verdict> {
+fn to_millionths(value: &Scalar, currency: &str) -> Result<i128, Verdict> {
     let number = match value {
         Scalar::Integer(whole) => Some(Decimal::new(*whole, 0)),
         Scalar::Decimal(number) => Some(*number),

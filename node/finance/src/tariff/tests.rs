@@ -13,10 +13,10 @@ use rust_decimal::{Decimal as Number, RoundingStrategy};
 use serde_json::{Value as Json, json};
 
 use super::*;
-use crate::readings::Reading;
+use crate::readings::MeterReading;
 
 fn paris() -> TimeZone {
-    time_text::zone("Europe/Paris").unwrap()
+    time_text::find_zone("Europe/Paris").unwrap()
 }
 
 fn price(mut price: Json) -> Price {
@@ -40,14 +40,14 @@ fn night(rate: &Json) -> Price {
 
 /// Readings of equal length that end on 1 December 2026 in Paris. `wh` gets their number, counted
 /// from the newest.
-fn readings(count: i64, length_s: i64, wh: impl Fn(i64) -> i64) -> Vec<Reading> {
+fn readings(count: i64, length_s: i64, wh: impl Fn(i64) -> i64) -> Vec<MeterReading> {
     let end_s = "2026-12-01T00:00:00+01:00"
         .parse::<Timestamp>()
         .unwrap()
         .as_second();
     let reading = |back: i64| {
         let end_s = end_s - back * length_s;
-        Reading {
+        MeterReading {
             start_s: end_s - length_s,
             end_s,
             kwh: Number::new(wh(back), 3),
@@ -57,8 +57,8 @@ fn readings(count: i64, length_s: i64, wh: impl Fn(i64) -> i64) -> Vec<Reading> 
 }
 
 /// Walks the clock from a rate's first minute to its last, for each reading.
-fn naive(price: &Price, readings: &[Reading]) -> String {
-    let zone = time_text::zone(&price.zone).unwrap();
+fn naive(price: &Price, readings: &[MeterReading]) -> String {
+    let zone = time_text::find_zone(&price.zone).unwrap();
     let number = |n: Decimal| n.to_string().parse::<Number>().unwrap();
     let mut sum = number(price.once) + number(price.monthly) * Number::from(12);
     for reading in readings {
@@ -100,7 +100,7 @@ fn naive(price: &Price, readings: &[Reading]) -> String {
 #[test]
 fn the_newest_year_costs_what_a_sum_over_each_half_hour_gives() {
     let all = readings(400 * 48, 1_800, |back| 40 + back * 7_919 % 613);
-    let year = Year::of(&all, &paris());
+    let year = ReadingYear::from_readings(&all, &paris());
     let mut seed = 1_u64;
     let mut below = |end: u64| {
         seed = seed
@@ -134,7 +134,7 @@ fn the_newest_year_costs_what_a_sum_over_each_half_hour_gives() {
             });
         }
 
-        let cost = cost(&tariff, &year, &[]).unwrap();
+        let cost = compute_cost(&tariff, &year, &[]).unwrap();
         assert_eq!(
             cost.total.to_string(),
             naive(&tariff, &all[35 * 48..]),
@@ -156,8 +156,13 @@ fn the_newest_year_costs_what_a_sum_over_each_half_hour_gives() {
 fn fewer_days_are_scaled_up_and_daily_readings_are_spread() {
     let tariff = night(&json!({"from": "22:00", "to": "06:00", "kwh": "0.12"}));
     // A day of 24 kWh costs 8 × 0.12 + 16 × 0.30 = 5.76, and a year of them 2,102.40.
-    let told = |readings: &[Reading]| {
-        let cost = cost(&tariff, &Year::of(readings, &paris()), &[]).unwrap();
+    let told = |readings: &[MeterReading]| {
+        let cost = compute_cost(
+            &tariff,
+            &ReadingYear::from_readings(readings, &paris()),
+            &[],
+        )
+        .unwrap();
         (cost.total.cents, cost.scaled_from_days, cost.is_spread)
     };
     assert_eq!(
@@ -173,10 +178,10 @@ fn fewer_days_are_scaled_up_and_daily_readings_are_spread() {
     with_gap.drain(5..10);
     assert_eq!(told(&with_gap), (222_240, Some(15), true));
 
-    let half = Year::of(&with_gap, &paris());
+    let half = ReadingYear::from_readings(&with_gap, &paris());
     assert!(half.months()[0].is_partial());
     assert_eq!(
-        cost(&tariff, &half, &[]).unwrap().months_cents,
+        compute_cost(&tariff, &half, &[]).unwrap().months_cents,
         [500 + 15 * 576]
     );
 }
@@ -185,24 +190,33 @@ fn fewer_days_are_scaled_up_and_daily_readings_are_spread() {
 fn no_price_is_guessed() {
     let year = readings(48, 1_800, |_| 500);
     let meter = night(&json!({"hours": "meter", "kwh": "0.12"}));
-    let year = Year::of(&year, &paris());
+    let year = ReadingYear::from_readings(&year, &paris());
     let hours = HourRange::parse_all("01:30-07:30,12:30-14:30").unwrap();
-    assert_eq!(cost(&meter, &year, &hours).unwrap().total.cents, 222_240);
-    assert_eq!(cost(&meter, &year, &[]), Err(Unpriced::NoOffPeak));
-
-    let no_readings = Year::of(&[], &TimeZone::UTC);
     assert_eq!(
-        cost(&meter, &no_readings, &hours),
-        Err(Unpriced::NoReadings)
+        compute_cost(&meter, &year, &hours).unwrap().total.cents,
+        222_240
+    );
+    assert_eq!(
+        compute_cost(&meter, &year, &[]),
+        Err(PricingError::NoOffPeak)
+    );
+
+    let no_readings = ReadingYear::from_readings(&[], &TimeZone::UTC);
+    assert_eq!(
+        compute_cost(&meter, &no_readings, &hours),
+        Err(PricingError::NoReadings)
     );
 
     let mars = Price {
         zone: "Mars/Olympus".into(),
         ..night(&json!({"from": "22:00", "to": "06:00", "kwh": "0"}))
     };
-    assert_eq!(cost(&mars, &year, &hours), Err(Unpriced::UnknownZone));
+    assert_eq!(
+        compute_cost(&mars, &year, &hours),
+        Err(PricingError::UnknownZone)
+    );
 
-    let fixed = cost(
+    let fixed = compute_cost(
         &price(json!({"once": "0.005", "monthly": "10"})),
         &no_readings,
         &[],
@@ -210,16 +224,16 @@ fn no_price_is_guessed() {
     .unwrap();
     assert_eq!((fixed.total.cents, fixed.is_estimated()), (12_001, false));
 
-    let huge = Year::of(&readings(48, 1_800, |_| i64::MAX), &paris());
+    let huge = ReadingYear::from_readings(&readings(48, 1_800, |_| i64::MAX), &paris());
     assert_eq!(
-        cost(&price(json!({"kwh": "999999999"})), &huge, &[]),
-        Err(Unpriced::OutOfRange)
+        compute_cost(&price(json!({"kwh": "999999999"})), &huge, &[]),
+        Err(PricingError::OutOfRange)
     );
 }
 
 #[test]
 fn a_sellers_zone_moves_no_hours_unseen() {
-    let year = Year::of(&readings(48, 1_800, |back| back * back), &paris());
+    let year = ReadingYear::from_readings(&readings(48, 1_800, |back| back * back), &paris());
     let hours = HourRange::parse_all("22:00-06:00").unwrap();
     let meter = night(&json!({"hours": "meter", "kwh": "0"}));
     let stated = night(&json!({"from": "22:00", "to": "06:00", "kwh": "0"}));
@@ -228,8 +242,8 @@ fn a_sellers_zone_moves_no_hours_unseen() {
         ..price.clone()
     };
     assert_eq!(
-        cost(&moved(&meter, "Asia/Tokyo"), &year, &hours),
-        cost(&stated, &year, &[])
+        compute_cost(&moved(&meter, "Asia/Tokyo"), &year, &hours),
+        compute_cost(&stated, &year, &[])
     );
 
     for (zone, is_named) in [
@@ -238,7 +252,7 @@ fn a_sellers_zone_moves_no_hours_unseen() {
         ("Africa/Lagos", true),
     ] {
         assert_eq!(
-            other_zone(&moved(&stated, zone), &year),
+            foreign_zone(&moved(&stated, zone), &year),
             is_named.then_some(zone)
         );
     }
@@ -247,16 +261,16 @@ fn a_sellers_zone_moves_no_hours_unseen() {
         rates: [meter.rates, stated.rates.clone()].concat(),
         ..stated
     };
-    assert!(cost(&both, &year, &hours).is_ok());
+    assert!(compute_cost(&both, &year, &hours).is_ok());
     assert_eq!(
-        cost(&moved(&both, "Asia/Tokyo"), &year, &hours),
-        Err(Unpriced::TwoClocks)
+        compute_cost(&moved(&both, "Asia/Tokyo"), &year, &hours),
+        Err(PricingError::TwoClocks)
     );
 }
 
 #[test]
 fn no_zone_makes_the_readings_be_walked_twice() {
-    let year = Year::of(&readings(48, 1_800, |_| 500), &paris());
+    let year = ReadingYear::from_readings(&readings(48, 1_800, |_| 500), &paris());
     let all = || {
         Vec::from_iter(
             (-12..=12).map(|hours| year.buckets(Some(&format!("Etc/GMT{hours:+}"))).unwrap()),
@@ -315,15 +329,19 @@ fn a_criterion_says_why_it_fails() {
             max,
             is,
         };
-        assert_eq!(judge(&criterion, "EUR", &answers), expected, "{answer}");
+        assert_eq!(
+            evaluate_criterion(&criterion, "EUR", &answers),
+            expected,
+            "{answer}"
+        );
     }
 }
 
 #[test]
 fn a_rate_that_begins_within_a_reading_makes_the_price_an_estimate() {
-    let year = Year::of(&readings(365 * 48, 1_800, |_| 500), &paris());
+    let year = ReadingYear::from_readings(&readings(365 * 48, 1_800, |_| 500), &paris());
     let from = |time: &str| {
-        cost(
+        compute_cost(
             &night(&json!({"from": time, "to": "06:00", "kwh": "0.12"})),
             &year,
             &[],

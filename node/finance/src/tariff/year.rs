@@ -12,7 +12,7 @@ use allod_platform::locked;
 use jiff::{SignedDuration, Span, Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 
-use crate::{DAY_SECONDS, readings::Reading, seconds_of};
+use crate::{DAY_SECONDS, readings::MeterReading, unix_seconds_range};
 
 pub(super) const DAY_MINUTES: u16 = 24 * 60;
 pub(super) const YEAR_SECONDS: i64 = 365 * DAY_SECONDS;
@@ -22,18 +22,18 @@ const CLOCKS_MAX: usize = 128;
 
 /// A zone's offsets around the readings, each with the second from which it holds. Most zones share
 /// theirs.
-type Clock = Vec<(i64, i32)>;
+type ZoneOffsets = Vec<(i64, i32)>;
 
 /// A calendar month with readings, by the person's own clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Month {
+pub struct CoveredMonth {
     pub first_day: Date,
     /// How much of it the readings cover.
     pub covered_s: i64,
     pub length_s: i64,
 }
 
-impl Month {
+impl CoveredMonth {
     /// Whether more than half a day of it has no readings.
     #[must_use]
     pub const fn is_partial(&self) -> bool {
@@ -45,15 +45,15 @@ impl Month {
 struct TimedReading {
     start: Timestamp,
     minutes: u16,
-    /// The index of its month in [`Year::months`].
+    /// The index of its month in [`ReadingYear::months`].
     month: usize,
     /// In billionths of a kWh.
     energy: i128,
 }
 
 /// The readings of the 365 days that end with the newest one.
-pub struct Year {
-    months: Vec<Month>,
+pub struct ReadingYear {
+    months: Vec<CoveredMonth>,
     timed: Vec<TimedReading>,
     /// The energy of the daily readings in billionths of a kWh, by month and weekday.
     daily: Vec<[i128; 7]>,
@@ -63,15 +63,15 @@ pub struct Year {
     /// The end of the readings, or else the present.
     end: Timestamp,
     /// By the names of real zones, in lower case.
-    clocks: Mutex<HashMap<String, Clock>>,
-    by_clock: Mutex<HashMap<Clock, Arc<Buckets>>>,
+    offsets_by_zone: Mutex<HashMap<String, ZoneOffsets>>,
+    buckets_by_offsets: Mutex<HashMap<ZoneOffsets, Arc<Buckets>>>,
 }
 
-impl Year {
+impl ReadingYear {
     /// The readings are sorted by their start. `zone` is the person's, and decides where days and
     /// months begin.
     #[must_use]
-    pub fn of(readings: &[Reading], zone: &TimeZone) -> Self {
+    pub fn from_readings(readings: &[MeterReading], zone: &TimeZone) -> Self {
         let end = readings
             .iter()
             .filter_map(|reading| Timestamp::from_second(reading.end_s).ok())
@@ -83,8 +83,8 @@ impl Year {
             has_daily_readings: false,
             zone: zone.clone(),
             end: end.unwrap_or_else(Timestamp::now),
-            clocks: Mutex::default(),
-            by_clock: Mutex::default(),
+            offsets_by_zone: Mutex::default(),
+            buckets_by_offsets: Mutex::default(),
         };
 
         let Some(end) = end.map(|end| end.to_zoned_datetime(zone.clone())) else {
@@ -99,7 +99,7 @@ impl Year {
         for reading in &readings[first..] {
             // Two meters may cover the same time.
             let new_s = (reading.end_s - reading.start_s.max(covered_until_s)).max(0);
-            if year.add(reading, new_s).is_some() {
+            if year.add_reading(reading, new_s).is_some() {
                 covered_until_s = covered_until_s.max(reading.end_s);
             }
         }
@@ -108,7 +108,7 @@ impl Year {
 
     /// Adds a reading, of which `new_s` seconds were not covered before. Returns `None` if its time
     /// or its energy is out of range.
-    fn add(&mut self, reading: &Reading, new_s: i64) -> Option<()> {
+    fn add_reading(&mut self, reading: &MeterReading, new_s: i64) -> Option<()> {
         let start = Timestamp::from_second(reading.start_s).ok()?;
         let energy = reading
             .kwh
@@ -123,8 +123,8 @@ impl Year {
             .last()
             .is_none_or(|month| month.first_day < first_day)
         {
-            let (start_s, end_s) = seconds_of(first_day, day.last_of_month(), &self.zone)?;
-            self.months.push(Month {
+            let (start_s, end_s) = unix_seconds_range(first_day, day.last_of_month(), &self.zone)?;
+            self.months.push(CoveredMonth {
                 first_day,
                 covered_s: 0,
                 length_s: end_s - start_s,
@@ -135,7 +135,7 @@ impl Year {
         let month = self.months.len() - 1;
         self.months[month].covered_s += new_s;
         if reading.is_daily() {
-            self.daily[month][weekday(day)] += energy;
+            self.daily[month][weekday_index(day)] += energy;
             self.has_daily_readings = true;
         } else {
             let minutes = u16::try_from((reading.end_s - reading.start_s) / 60).unwrap_or_default();
@@ -151,7 +151,7 @@ impl Year {
 
     /// The months with readings, oldest first. They are thirteen if the year begins within one.
     #[must_use]
-    pub fn months(&self) -> &[Month] {
+    pub fn months(&self) -> &[CoveredMonth] {
         &self.months
     }
 
@@ -191,12 +191,12 @@ impl Year {
     /// Whether a zone's clock shows the person's time, in the year of the readings and in the next.
     #[must_use]
     pub fn is_local(&self, zone: &str) -> bool {
-        self.named_clock(zone)
-            .is_some_and(|clock| clock == self.clock(&self.zone))
+        self.offsets_of_named_zone(zone)
+            .is_some_and(|clock| clock == self.offsets_of(&self.zone))
     }
 
     /// The offsets of a zone from a year before the end of the readings to a year after it.
-    fn clock(&self, zone: &TimeZone) -> Clock {
+    fn offsets_of(&self, zone: &TimeZone) -> ZoneOffsets {
         let span_s = YEAR_SECONDS + DAY_SECONDS;
         let from = self
             .end
@@ -215,13 +215,13 @@ impl Year {
         offsets
     }
 
-    fn named_clock(&self, zone: &str) -> Option<Clock> {
-        let mut clocks = locked(&self.clocks);
+    fn offsets_of_named_zone(&self, zone: &str) -> Option<ZoneOffsets> {
+        let mut clocks = locked(&self.offsets_by_zone);
         let name = zone.to_ascii_lowercase();
         if let Some(clock) = clocks.get(&name) {
             return Some(clock.clone());
         }
-        let clock = self.clock(&time_text::zone(zone)?);
+        let clock = self.offsets_of(&time_text::find_zone(zone)?);
         clocks.insert(name, clock.clone());
         Some(clock)
     }
@@ -230,19 +230,19 @@ impl Year {
     /// name.
     pub(super) fn buckets(&self, zone: Option<&str>) -> Option<Arc<Buckets>> {
         let clock = match zone {
-            Some(name) => self.named_clock(name)?,
-            None => self.clock(&self.zone),
+            Some(name) => self.offsets_of_named_zone(name)?,
+            None => self.offsets_of(&self.zone),
         };
-        let mut by_clock = locked(&self.by_clock);
+        let mut by_clock = locked(&self.buckets_by_offsets);
         if let Some(buckets) = by_clock.get(&clock) {
             return Some(Arc::clone(buckets));
         }
 
         let time_zone = match zone {
-            Some(name) => time_text::zone(name)?,
+            Some(name) => time_text::find_zone(name)?,
             None => self.zone.clone(),
         };
-        let buckets = Arc::new(Buckets::of(self, &time_zone));
+        let buckets = Arc::new(Buckets::new(self, &time_zone));
         if by_clock.len() < CLOCKS_MAX {
             by_clock.insert(clock, Arc::clone(&buckets));
         }
@@ -259,17 +259,19 @@ pub(super) struct Band {
 
 /// The energy of all Mondays, say, of one month.
 #[derive(Default)]
-struct Weekday {
+struct WeekdayEnergy {
     daily: i128,
     /// Each minute at which readings start, with the energy of all that start then or earlier.
-    running: Vec<(u16, i128)>,
+    running_totals: Vec<(u16, i128)>,
 }
 
-impl Weekday {
+impl WeekdayEnergy {
     /// The energy before a minute, times the minutes of a day, so that a daily reading is spread
     /// without a remainder.
-    fn before(&self, minute: u16) -> Option<i128> {
-        let earlier = &self.running[..self.running.partition_point(|(start, _)| *start < minute)];
+    fn energy_before(&self, minute: u16) -> Option<i128> {
+        let earlier = &self.running_totals[..self
+            .running_totals
+            .partition_point(|(start, _)| *start < minute)];
         let timed = earlier.last().map_or(0, |(_, energy)| *energy);
         timed
             .checked_mul(DAY_MINUTES.into())?
@@ -279,20 +281,20 @@ impl Weekday {
 
 /// A year's energy by month, weekday and minute.
 pub(super) struct Buckets {
-    months: Vec<[Weekday; 7]>,
+    months: Vec<[WeekdayEnergy; 7]>,
     /// For each minute of a day, whether a reading goes on across its start.
-    is_inside: Vec<bool>,
+    is_inside_reading: Vec<bool>,
 }
 
 impl Buckets {
-    fn of(year: &Year, zone: &TimeZone) -> Self {
+    fn new(year: &ReadingYear, zone: &TimeZone) -> Self {
         let week = |days: &[i128; 7]| {
-            days.map(|daily| Weekday {
+            days.map(|daily| WeekdayEnergy {
                 daily,
-                running: Vec::new(),
+                running_totals: Vec::new(),
             })
         };
-        let mut months: Vec<[Weekday; 7]> = year.daily.iter().map(week).collect();
+        let mut months: Vec<[WeekdayEnergy; 7]> = year.daily.iter().map(week).collect();
         let mut is_inside = vec![false; DAY_MINUTES.into()];
 
         for reading in &year.timed {
@@ -303,7 +305,7 @@ impl Buckets {
                 is_inside[usize::from(later % DAY_MINUTES)] = true;
             }
 
-            let starts = &mut months[reading.month][weekday(local.date())].running;
+            let starts = &mut months[reading.month][weekday_index(local.date())].running_totals;
             match starts.binary_search_by_key(&minute, |(minute, _)| *minute) {
                 Ok(index) => starts[index].1 += reading.energy,
                 Err(index) => starts.insert(index, (minute, reading.energy)),
@@ -313,12 +315,15 @@ impl Buckets {
         // Turn the energy of each minute into a running total.
         for day in months.iter_mut().flatten() {
             let mut sum = 0;
-            for (_, energy) in &mut day.running {
+            for (_, energy) in &mut day.running_totals {
                 sum += *energy;
                 *energy = sum;
             }
         }
-        Self { months, is_inside }
+        Self {
+            months,
+            is_inside_reading: is_inside,
+        }
     }
 
     /// Whether the price changes in the middle of a reading, which then costs the price at its
@@ -326,13 +331,13 @@ impl Buckets {
     pub(super) fn has_cut_readings(&self, bands: &[Band]) -> bool {
         let is_cut = |pair: &[Band]| {
             pair[0].millionths != pair[1].millionths
-                && self.is_inside[usize::from(pair[1].minutes.start)]
+                && self.is_inside_reading[usize::from(pair[1].minutes.start)]
         };
         bands.windows(2).any(is_cut)
     }
 
     /// What the energy of each month costs, or `None` on overflow.
-    pub(super) fn costs(&self, bands: &[Band]) -> Option<Vec<i128>> {
+    pub(super) fn monthly_costs(&self, bands: &[Band]) -> Option<Vec<i128>> {
         self.months
             .iter()
             .map(|week| week_cost(week, bands))
@@ -340,18 +345,18 @@ impl Buckets {
     }
 }
 
-fn week_cost(week: &[Weekday; 7], bands: &[Band]) -> Option<i128> {
+fn week_cost(week: &[WeekdayEnergy; 7], bands: &[Band]) -> Option<i128> {
     let mut cost = 0_i128;
     for band in bands {
         let day = &week[band.weekday];
         let energy = day
-            .before(band.minutes.end)?
-            .checked_sub(day.before(band.minutes.start)?)?;
+            .energy_before(band.minutes.end)?
+            .checked_sub(day.energy_before(band.minutes.start)?)?;
         cost = cost.checked_add(energy.checked_mul(band.millionths)?)?;
     }
     Some(cost)
 }
 
-fn weekday(day: Date) -> usize {
+fn weekday_index(day: Date) -> usize {
     usize::from(day.weekday().to_monday_zero_offset().unsigned_abs())
 }

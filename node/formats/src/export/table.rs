@@ -9,7 +9,7 @@ use std::{
 use allod_protocol::model::{path::Kind, schema::Schema};
 use serde_json::Value as Json;
 
-use super::texts;
+use super::field_texts;
 
 /// The rows so far. They are kept until the end, since the last record can bring a new column.
 #[derive(Default)]
@@ -26,16 +26,16 @@ impl Table {
             .as_str()
             .and_then(|path| path.split_once('/'))
             .unwrap_or_default();
-        self.schema = Kind::parse(kind).ok().as_ref().and_then(Schema::of);
+        self.schema = Kind::parse(kind).ok().as_ref().and_then(Schema::for_kind);
 
         let mut row = Vec::new();
         for (name, field) in record["fields"].as_object().into_iter().flatten() {
             let next = self.columns.len();
             let index = *self.columns.entry(name.clone()).or_insert(next);
             row.resize(row.len().max(index + 1), String::new());
-            row[index] = no_formula(&texts(field).join("; "));
+            row[index] = escape_formulas(&field_texts(field).join("; "));
         }
-        self.rows.push((no_formula(id), row));
+        self.rows.push((escape_formulas(id), row));
     }
 
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
@@ -80,7 +80,7 @@ const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
 
 /// Puts `'` before each part that a spreadsheet could run as a formula, but leaves amounts and
 /// phone numbers alone. Anybody who pays a cent can choose a text in a bank statement.
-pub fn no_formula(cell: &str) -> String {
+pub fn escape_formulas(cell: &str) -> String {
     let mut safe = String::with_capacity(cell.len());
     for part in cell.split_inclusive(SEPARATORS) {
         let trimmed = part.trim_start_matches(|c: char| c.is_whitespace() || c == '"');
@@ -105,7 +105,7 @@ pub fn no_formula(cell: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::no_formula;
+    use super::escape_formulas;
 
     #[test]
     fn no_formula_begins_behind_a_separator_either() {
@@ -118,10 +118,10 @@ mod tests {
             ("=1+1", "'=1+1"),
             ("\t=A1", "\t'=A1"),
         ] {
-            assert_eq!(no_formula(cell), safe);
+            assert_eq!(escape_formulas(cell), safe);
         }
         for plain in ["-12.50", "+33 1; +33 2", "a;b", "a@b.example", ""] {
-            assert_eq!(no_formula(plain), plain);
+            assert_eq!(escape_formulas(plain), plain);
         }
     }
 }

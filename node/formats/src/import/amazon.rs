@@ -7,13 +7,13 @@
 use allod_protocol::model::value::Date;
 
 use super::{
-    Encoded, Format, Hints, ImportError,
-    cell_parsing::{Numbers, instant},
+    EncodedImport, Format, Hints, ImportError,
+    cell_parsing::{NumberFormat, parse_instant},
     csv::{
         self,
         entries::{Entries, Entry},
     },
-    field_name,
+    derive_field_name,
 };
 
 pub(super) fn recognises(text: &str) -> bool {
@@ -22,38 +22,42 @@ pub(super) fn recognises(text: &str) -> bool {
         .next()
         .unwrap_or_default()
         .split(',')
-        .map(field_name)
+        .map(derive_field_name)
         .collect();
     ["order_id", "order_date", "asin"]
         .iter()
         .all(|wanted| titles.iter().any(|title| title == wanted))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let mut entries = Entries::of(bytes, "order", &["number", "asin"]);
-    let (titles, rows) = csv::titled_rows(bytes, &mut entries);
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
+    let mut entries = Entries::new(bytes, "order", &["number", "asin"]);
+    let (titles, rows) = csv::read_titled_rows(bytes, &mut entries);
     for (line, cells) in rows {
-        let mut entry = Entry::on(line);
-        entry.text("seller", "Amazon");
+        let mut entry = Entry::at_line(line);
+        entry.add_text("seller", "Amazon");
         for (title, cell) in titles.iter().zip(&cells) {
             if matches!(cell, "Not Available" | "Not Applicable") {
                 continue;
             }
 
-            let number = Numbers::with_point('.')
-                .amount(cell.trim_matches('\''))
+            let number = NumberFormat::with_point('.')
+                .parse_amount(cell.trim_matches('\''))
                 .map(|amount| amount.signed());
             let day = cell.get(..10).and_then(Date::parse);
             match title.as_str() {
-                "order_id" => entry.text("number", cell),
-                "order_date" if day.is_some() => entry.day("date", day).moment("at", instant(cell)),
-                "product_name" => entry.text("title", cell),
-                "order_status" => entry.text("status", cell),
+                "order_id" => entry.add_text("number", cell),
+                "order_date" if day.is_some() => entry
+                    .add_date("date", day)
+                    .add_moment("at", parse_instant(cell)),
+                "product_name" => entry.add_text("title", cell),
+                "order_status" => entry.add_text("status", cell),
                 "quantity" | "original_quantity" if number.is_some() => {
-                    entry.number("quantity", number)
+                    entry.add_number("quantity", number)
                 }
-                "total_amount" | "total_owed" if number.is_some() => entry.number("amount", number),
-                other => entry.text(other, cell),
+                "total_amount" | "total_owed" if number.is_some() => {
+                    entry.add_number("amount", number)
+                }
+                other => entry.add_text(other, cell),
             };
         }
         entries.push(entry)?;

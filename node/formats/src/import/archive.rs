@@ -3,7 +3,7 @@
 //! Nothing is written to disk, so their names are never used as paths.
 
 #[cfg(not(target_arch = "wasm32"))]
-pub(super) mod arriving;
+pub(super) mod streaming;
 
 use std::io::{self, Read, Seek};
 
@@ -18,33 +18,33 @@ use super::{
 };
 
 /// The signature with which a ZIP file and each of its entries begin.
-pub const ZIP_ENTRY: &[u8] = b"PK\x03\x04";
+pub const ZIP_SIGNATURE: &[u8] = b"PK\x03\x04";
 /// Members that mark a ZIP file as an office document.
-const OFFICE: [&str; 3] = [WORKBOOK, "[Content_Types].xml", "mimetype"];
+const OFFICE_MEMBERS: [&str; 3] = [WORKBOOK, "[Content_Types].xml", "mimetype"];
 
 /// An archive that is being read.
 pub struct Archive<R> {
     zip: ZipArchive<R>,
-    next: usize,
-    room: UnpackBudget,
+    next_index: usize,
+    budget: UnpackBudget,
 }
 
 /// How many more bytes may be unpacked from an archive. Mail and health exports are streamed, so
 /// only the compression ratio limits them.
 pub struct UnpackBudget {
     /// For the members that are held in memory.
-    kept: u64,
+    retained_bytes: u64,
     /// For all members, streamed ones included.
-    all: u64,
+    unpacked_bytes: u64,
 }
 
 impl UnpackBudget {
     /// The budget for an archive of this size.
     #[must_use]
-    pub const fn of(size_bytes: u64) -> Self {
+    pub const fn for_size(size_bytes: u64) -> Self {
         Self {
-            kept: ARCHIVE_MAX_BYTES,
-            all: size_bytes.saturating_mul(RATIO_MAX),
+            retained_bytes: ARCHIVE_MAX_BYTES,
+            unpacked_bytes: size_bytes.saturating_mul(RATIO_MAX),
         }
     }
 
@@ -52,17 +52,20 @@ impl UnpackBudget {
     #[must_use]
     #[cfg(not(target_arch = "wasm32"))]
     pub const fn allows(&self, size_bytes: u64) -> bool {
-        size_bytes <= self.all
+        size_bytes <= self.unpacked_bytes
     }
 
     /// Reads a member, unless its format is unsupported or it exceeds the budget. The
     /// `claimed_bytes` size is not trusted.
     pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed_bytes: u64) -> Member {
-        let limit = self.all.min(self.kept).min(FILE_MAX_BYTES as u64);
-        let mut file = file.take(self.all.saturating_add(1));
+        let limit = self
+            .unpacked_bytes
+            .min(self.retained_bytes)
+            .min(FILE_MAX_BYTES as u64);
+        let mut file = file.take(self.unpacked_bytes.saturating_add(1));
         let mut bytes = Vec::new();
         let mut mail = None;
-        let rejection = match unreadable(&mut file, &name, &mut bytes) {
+        let rejection = match sniff_unsupported(&mut file, &name, &mut bytes) {
             Some(LooksLike::Mail) => Some(match Survey::read(&mut bytes.chain(&mut file)) {
                 Ok(_) if file.limit() == 0 => LooksLike::TooLarge,
                 Ok(survey) => {
@@ -96,8 +99,8 @@ impl UnpackBudget {
             other => other,
         };
 
-        self.all = file.limit().saturating_sub(1);
-        self.kept = self.kept.saturating_sub(bytes.len() as u64);
+        self.unpacked_bytes = file.limit().saturating_sub(1);
+        self.retained_bytes = self.retained_bytes.saturating_sub(bytes.len() as u64);
         Member {
             name,
             content: rejection.map_or(Ok(bytes), Err),
@@ -117,7 +120,7 @@ pub struct Member {
 impl Member {
     /// A member that is skipped.
     #[must_use]
-    pub const fn left_out(name: String, looks_like: LooksLike) -> Self {
+    pub const fn skipped(name: String, looks_like: LooksLike) -> Self {
         Self {
             name,
             content: Err(looks_like),
@@ -130,18 +133,21 @@ impl<R: Read + Seek> Archive<R> {
     /// Opens `file`, which has `size_bytes`, if it is an archive.
     pub fn open(mut file: R, size_bytes: u64) -> Option<Self> {
         let mut magic = [0; 4];
-        if file.read_exact(&mut magic).is_err() || magic != ZIP_ENTRY {
+        if file.read_exact(&mut magic).is_err() || magic != ZIP_SIGNATURE {
             return None;
         }
 
         let zip = ZipArchive::new(file).ok()?;
-        if OFFICE.iter().any(|part| zip.index_for_name(part).is_some()) {
+        if OFFICE_MEMBERS
+            .iter()
+            .any(|part| zip.index_for_name(part).is_some())
+        {
             return None;
         }
         Some(Self {
             zip,
-            next: 0,
-            room: UnpackBudget::of(size_bytes),
+            next_index: 0,
+            budget: UnpackBudget::for_size(size_bytes),
         })
     }
 }
@@ -153,31 +159,31 @@ impl<R: Read + Seek> Iterator for Archive<R> {
         loop {
             let name = self
                 .zip
-                .name_for_index(self.next)?
+                .name_for_index(self.next_index)?
                 .unwrap_or_default()
                 .into_owned();
-            self.next += 1;
+            self.next_index += 1;
             if name.ends_with('/') || name.starts_with("__MACOSX/") {
                 continue;
             }
-            let Ok(mut file) = self.zip.by_index(self.next - 1) else {
-                return Some(Member::left_out(name, LooksLike::Damaged));
+            let Ok(mut file) = self.zip.by_index(self.next_index - 1) else {
+                return Some(Member::skipped(name, LooksLike::Damaged));
             };
 
             let claimed = file.size();
-            return Some(self.room.unpack(&mut file, name, claimed));
+            return Some(self.budget.unpack(&mut file, name, claimed));
         }
     }
 }
 
 /// Reads the beginning of a file into `bytes`, and says what the file is if no reader would take
 /// it.
-pub fn unreadable(file: impl Read, name: &str, bytes: &mut Vec<u8>) -> Option<LooksLike> {
+pub fn sniff_unsupported(file: impl Read, name: &str, bytes: &mut Vec<u8>) -> Option<LooksLike> {
     match file.take(SNIFF_MAX_BYTES as u64 + 1).read_to_end(bytes) {
         // An original goes back to its record as it is, whatever it holds.
         Ok(_) if crate::export::is_original(name) => None,
         // Whether a ZIP file is a workbook shows only at its end.
-        Ok(_) => detect::format(bytes, name)
+        Ok(_) => detect::detect_format(bytes, name)
             .err()
             .filter(|what| *what != LooksLike::Zip),
         Err(_) => Some(LooksLike::Damaged),

@@ -19,7 +19,7 @@ const RECORD_BYTES: usize = 192;
 const PART_BYTES: usize = 32;
 
 /// The error for a file that exceeds its budget.
-pub(super) const TOO_MUCH: ImportError = ImportError::Stopped {
+pub(super) const BUDGET_EXCEEDED: ImportError = ImportError::Stopped {
     file: String::new(),
     why: Stopped::Output,
 };
@@ -27,15 +27,15 @@ pub(super) const TOO_MUCH: ImportError = ImportError::Stopped {
 /// How much more a file may produce.
 pub struct Budget {
     /// `None` once it is exceeded.
-    left_bytes: Option<u64>,
+    remaining_bytes: Option<u64>,
     /// What its papers may take on the disk.
     originals_bytes: u64,
 }
 
 impl Budget {
-    pub(super) fn of(file_bytes: usize) -> Self {
+    pub(super) fn for_file(file_bytes: usize) -> Self {
         Self {
-            left_bytes: Some(PRODUCED_BYTES.of(file_bytes as u64)),
+            remaining_bytes: Some(PRODUCED_BYTES.for_size(file_bytes as u64)),
             originals_bytes: u64::MAX,
         }
     }
@@ -43,16 +43,16 @@ impl Budget {
     /// The budget that all members of a collected file share. Nobody chose to import it, so it is
     /// less than their separate budgets.
     #[must_use]
-    pub fn of_collected(file_bytes: u64) -> Self {
+    pub fn for_collected(file_bytes: u64) -> Self {
         let bytes = file_bytes.saturating_mul(COLLECTED_RATIO_MAX);
         Self {
-            left_bytes: Some(PRODUCED_BYTES.of(bytes)),
+            remaining_bytes: Some(PRODUCED_BYTES.for_size(bytes)),
             originals_bytes: bytes.max(COLLECTED_ORIGINALS_BYTES),
         }
     }
 
     /// Counts a paper that would be kept as it is, and returns whether there is room for it.
-    pub fn takes_original(&mut self, bytes: usize) -> bool {
+    pub fn charge_original(&mut self, bytes: usize) -> bool {
         let Some(remaining) = self.originals_bytes.checked_sub(bytes as u64) else {
             return false;
         };
@@ -61,14 +61,18 @@ impl Budget {
     }
 
     /// Counts whole records, and returns whether the budget still holds.
-    pub fn takes_all(&mut self, items: &Records) -> bool {
+    pub fn charge_records(&mut self, items: &Records) -> bool {
         items.iter().all(|item| {
-            self.takes_record(&item) && item.fields.iter().all(|(_, value)| self.takes_value(value))
+            self.charge_record(&item)
+                && item
+                    .fields
+                    .iter()
+                    .all(|(_, value)| self.charge_value(value))
         })
     }
 
     /// Counts a value, and returns whether the budget still holds.
-    pub(super) fn takes_value(&mut self, value: &Value) -> bool {
+    pub(super) fn charge_value(&mut self, value: &Value) -> bool {
         let size_of = |scalar: &Scalar| match scalar {
             Scalar::Text(text) => PART_BYTES + text.len(),
             Scalar::Bytes(bytes) => PART_BYTES + bytes.len(),
@@ -82,37 +86,37 @@ impl Budget {
                 .map(|(name, scalar)| PART_BYTES + name.len() + size_of(scalar))
                 .sum(),
         };
-        self.takes(bytes)
+        self.charge(bytes)
     }
 
     /// Counts a record without its values, and returns whether the budget still holds.
-    pub(super) fn takes_record(&mut self, item: &ImportItem) -> bool {
+    pub(super) fn charge_record(&mut self, item: &ImportItem) -> bool {
         let names = item
             .fields
             .iter()
             .map(|(name, _): &(FieldName, Value)| name.as_str());
         let others = item
             .identity
-            .given
+            .source_id
             .iter()
-            .chain(&item.identity.likely)
+            .chain(&item.identity.natural_keys)
             .chain(&item.about)
             .map(String::as_str);
         let texts = names.chain(others).chain([item.record.id.as_str()]);
-        self.takes(RECORD_BYTES + texts.map(|text| PART_BYTES + text.len()).sum::<usize>())
+        self.charge(RECORD_BYTES + texts.map(|text| PART_BYTES + text.len()).sum::<usize>())
     }
 
-    fn takes(&mut self, bytes: usize) -> bool {
-        self.left_bytes = self
-            .left_bytes
+    fn charge(&mut self, bytes: usize) -> bool {
+        self.remaining_bytes = self
+            .remaining_bytes
             .and_then(|left| left.checked_sub(bytes as u64));
-        self.left_bytes.is_some()
+        self.remaining_bytes.is_some()
     }
 }
 
 /// Shortens a text that each record of a file repeats, such as an account. A shortened one ends in
 /// `…`.
-pub(super) fn label(text: &str) -> String {
+pub(super) fn truncate_label(text: &str) -> String {
     if text.len() <= LABEL_MAX_BYTES {
         return text.to_owned();
     }

@@ -16,10 +16,10 @@ use jiff::{civil::DateTime, tz::TimeZone};
 
 use self::zones::Zones;
 use super::{
-    Encoded, Format, Hints, ImportError, Reason,
-    cell_parsing::compact_day,
+    EncodedImport, Format, Hints, ImportError, Reason,
+    cell_parsing::parse_compact_date,
     csv::entries::{Entries, Entry},
-    field_name,
+    derive_field_name,
     limits::RECORDS_MAX,
     text::decode,
 };
@@ -47,13 +47,13 @@ pub(super) fn recognises(text: &str) -> bool {
         .is_some_and(|start| start.eq_ignore_ascii_case("BEGIN:VCALENDAR"))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let mut entries = Entries::of(bytes, "event", &["title", "from"]);
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
+    let mut entries = Entries::new(bytes, "event", &["title", "from"]);
     // The current event, and the nesting depth inside it (alarms are nested).
     let mut open: Option<(Event, usize)> = None;
-    let lines = unfolded(bytes);
+    let lines = unfold_lines(bytes);
     let mut events = Vec::new();
-    let zones = Zones::of(&lines);
+    let zones = Zones::parse(&lines);
 
     for (line, text) in lines {
         let Some(property) = Property::parse(&text) else {
@@ -64,7 +64,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         match (property.name.as_str(), value.as_str(), &mut open) {
             ("BEGIN", "VEVENT", _) => {
                 let event = Event {
-                    entry: Entry::on(line),
+                    entry: Entry::at_line(line),
                     stamp: String::new(),
                     occurrence: None,
                     has_own_zone: false,
@@ -84,7 +84,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             ("BEGIN", _, Some((_, depth))) => *depth += 1,
             ("END", _, Some((_, depth))) => *depth = depth.saturating_sub(1),
             ("TRIGGER", _, Some((event, 1))) => {
-                event.entry.text("reminder", property.value);
+                event.entry.add_text("reminder", property.value);
             }
             ("DTSTAMP", stamp, Some((event, 0))) => stamp.clone_into(&mut event.stamp),
             (name, _, Some((event, 0))) => {
@@ -158,7 +158,7 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
         } = &mut events[newest];
 
         // Two exports may name the same occurrence in different zones.
-        entry.given = (newest_by_title.len() == 1).then(|| match occurrence {
+        entry.source_id = (newest_by_title.len() == 1).then(|| match occurrence {
             Some(moment) => ("occurrence".to_owned(), format!("{uid} {moment}")),
             None => (
                 "uid".to_owned(),
@@ -171,7 +171,7 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
         let mut entry = event.entry;
         // The moment of such an event depends on how well its zone is understood, so only its day
         // and its title identify it.
-        entry.told_by = event.has_own_zone.then(|| entry.get("title"));
+        entry.identifying_text = event.has_own_zone.then(|| entry.get("title"));
         match replaced_by.remove(&index) {
             Some(later_line) => entries.skip(entry.line(), Reason::OlderVersion { later_line }),
             None => entries.push(entry)?,
@@ -195,7 +195,7 @@ impl Event {
 
 /// The numbered lines. They are unfolded before decoding, since a fold may split a multi-byte
 /// character.
-fn unfolded(bytes: &[u8]) -> Vec<(u64, String)> {
+fn unfold_lines(bytes: &[u8]) -> Vec<(u64, String)> {
     let (text, encoding) = decode(bytes);
     let bytes = if encoding.is_ascii_compatible() {
         bytes
@@ -239,35 +239,36 @@ impl<'l> Property<'l> {
     /// Adds the property to an event. A time with an unknown zone is kept as text, and reported as
     /// an error.
     fn add_to(&self, entry: &mut Entry, zones: &Zones) -> Result<(), Reason> {
-        let day = compact_day(self.value);
+        let day = parse_compact_date(self.value);
         let is_whole_day = !self.value.contains('T');
         if self.name == "DTSTART" {
-            entry.day("date", day);
+            entry.add_date("date", day);
         }
 
         match self.name.as_str() {
             "DTSTART" if is_whole_day && day.is_some() => entry,
-            "DTEND" if is_whole_day && day.is_some() => entry.day("ends_before", day),
+            "DTEND" if is_whole_day && day.is_some() => entry.add_date("ends_before", day),
             "DTSTART" | "DTEND" => {
                 let field = if self.name == "DTSTART" { "from" } else { "to" };
                 let Some(moment) = self.moment(zones) else {
-                    entry.text(&format!("{field}_text"), self.value);
+                    entry.add_text(&format!("{field}_text"), self.value);
                     return Err(Reason::NoZone {});
                 };
-                entry
-                    .moment(field, Some(moment))
-                    .text(&format!("{field}.zone"), self.zone().unwrap_or_default())
+                entry.add_moment(field, Some(moment)).add_text(
+                    &format!("{field}.zone"),
+                    self.zone_name().unwrap_or_default(),
+                )
             }
-            "SUMMARY" => entry.text("title", &self.text()),
-            "LOCATION" => entry.text("place", &self.text()),
-            "RRULE" => entry.text("repeats", self.value),
-            other => entry.text(&field_name(other), &self.text()),
+            "SUMMARY" => entry.add_text("title", &self.unescaped_value()),
+            "LOCATION" => entry.add_text("place", &self.unescaped_value()),
+            "RRULE" => entry.add_text("repeats", self.value),
+            other => entry.add_text(&derive_field_name(other), &self.unescaped_value()),
         };
         Ok(())
     }
 
     /// The `TZID`, which may hold a semicolon between its quotation marks.
-    fn zone(&self) -> Option<&'l str> {
+    fn zone_name(&self) -> Option<&'l str> {
         let mut is_quoted = false;
         let parameters = self.parameters.split(|letter| {
             is_quoted ^= letter == '"';
@@ -287,9 +288,9 @@ impl<'l> Property<'l> {
         }
 
         // Our own database also knows a name in other capitals.
-        let name = self.zone()?;
+        let name = self.zone_name()?;
         let standard_name = name.parse::<Tz>().ok().and_then(|zone| zone.name());
-        crate::time_text::zone(&standard_name.unwrap_or(name.into()))
+        crate::time_text::find_zone(&standard_name.unwrap_or(name.into()))
     }
 
     /// Its time as a moment, by a known zone or by one that the file defines.
@@ -299,10 +300,10 @@ impl<'l> Property<'l> {
         let name = if value.ends_with('Z') {
             ""
         } else {
-            self.zone().unwrap_or_default()
+            self.zone_name().unwrap_or_default()
         };
         let by_name = || self.known_zone()?.to_timestamp(time).ok();
-        let by_file = || zones.moment(name, time);
+        let by_file = || zones.resolve(name, time);
 
         // For a name such as `(UTC+01:00) Our office`, calcard only guesses a zone from the offset.
         let moment = if name.starts_with('(') {
@@ -313,7 +314,7 @@ impl<'l> Property<'l> {
         Moment::from_micros(moment?.as_microsecond())
     }
 
-    fn text(&self) -> String {
+    fn unescaped_value(&self) -> String {
         let unescape = |part: &str| {
             part.replace("\\n", "\n")
                 .replace("\\N", "\n")

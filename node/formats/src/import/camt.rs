@@ -6,12 +6,12 @@
 use allod_protocol::model::value::{Date, Decimal};
 
 use super::{
-    Encoded, Format, Hints, ImportError, Reason,
-    cell_parsing::plain_number,
+    EncodedImport, Format, Hints, ImportError, Reason,
+    cell_parsing::parse_plain_number,
     csv::entries::{Entries, Entry},
     limits::BATCH_PARTS_MAX,
     markup::{Document, Tree},
-    references::{self, Differing, Overlaps, is_reference},
+    references::{self, DifferentReferences, Overlaps, is_reference},
     text::decode,
 };
 
@@ -22,30 +22,30 @@ pub(super) fn recognises(text: &str) -> bool {
             .any(|mark| text.contains(mark))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
-    let mut entries = Entries::of_payments(bytes);
+    let mut entries = Entries::for_payments(bytes);
     let mut overlaps = Overlaps::default();
-    let statements = document.root().all(&["Stmt", "Rpt", "Ntfctn"]);
+    let statements = document.root().find_all(&["Stmt", "Rpt", "Ntfctn"]);
     for (number, statement) in (0..).zip(&statements) {
-        let account = statement.text("Acct/Id");
-        let balances = statement.all(&["Bal"]);
+        let account = statement.text_at("Acct/Id");
+        let balances = statement.find_all(&["Bal"]);
         let find_balance = |codes: &[&str]| {
             balances
                 .iter()
                 .copied()
-                .find(|balance| codes.contains(&balance.text("Tp")))
+                .find(|balance| codes.contains(&balance.text_at("Tp")))
         };
-        let mut sum = find_balance(&["OPBD", "PRCD"]).and_then(amount);
+        let mut sum = find_balance(&["OPBD", "PRCD"]).and_then(amount_of);
 
-        for booking in statement.all(&["Ntry"]) {
-            if !matches!(booking.text("Sts"), "BOOK" | "") {
+        for booking in statement.find_all(&["Ntry"]) {
+            if !matches!(booking.text_at("Sts"), "BOOK" | "") {
                 entries.skip(booking.line(), Reason::Pending {});
                 continue;
             }
 
-            sum = sum.and_then(|sum| sum.plus(amount(booking)?));
-            let entry = payment(booking, account, &mut entries);
+            sum = sum.and_then(|sum| sum.checked_add(amount_of(booking)?));
+            let entry = read_payment(booking, account, &mut entries);
             let key = [
                 "bank_reference",
                 "account",
@@ -65,7 +65,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 
         if let Some(closing) = find_balance(&["CLBD"])
             && sum.is_some()
-            && amount(closing) != sum
+            && amount_of(closing) != sum
         {
             entries.skip(closing.line(), Reason::BalancesUnrelated {});
         }
@@ -80,21 +80,21 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         .iter()
         .all(|statement| statement.name() == "Ntfctn");
     let differing = if are_notices {
-        Differing::TwoPayments
+        DifferentReferences::TwoPayments
     } else {
-        Differing::SaysNothing
+        DifferentReferences::Inconclusive
     };
-    references::identify(&mut imported.records, differing);
+    references::add_to_identities(&mut imported.records, differing);
     Ok(imported)
 }
 
-fn amount(part: Tree<'_>) -> Option<Decimal> {
-    signed(part.text("Amt"), part.text("CdtDbtInd"))
+fn amount_of(part: Tree<'_>) -> Option<Decimal> {
+    parse_signed_amount(part.text_at("Amt"), part.text_at("CdtDbtInd"))
 }
 
-fn signed(magnitude: &str, direction: &str) -> Option<Decimal> {
+fn parse_signed_amount(magnitude: &str, direction: &str) -> Option<Decimal> {
     // Only the direction counts. A bank that also writes a minus does not mean the opposite.
-    let magnitude = plain_number(magnitude.trim_start_matches('-'))?;
+    let magnitude = parse_plain_number(magnitude.trim_start_matches('-'))?;
     match direction {
         "DBIT" => Some(magnitude.negated()),
         "CRDT" => Some(magnitude),
@@ -103,32 +103,32 @@ fn signed(magnitude: &str, direction: &str) -> Option<Decimal> {
 }
 
 /// Converts an `Ntry`. It reports the parts of a batch that are too many to become fields.
-fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
-    let day = |path| part.text(path).get(..10).and_then(Date::parse);
+fn read_payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
+    let day = |path| part.text_at(path).get(..10).and_then(Date::parse);
     let codes = ["BkTxCd/Fmly/Cd", "BkTxCd/SubFmlyCd", "Purp/Cd"]
-        .map(|path| part.text(path))
+        .map(|path| part.text_at(path))
         .join(" ");
     let codes = if codes.trim().is_empty() {
-        part.text("BkTxCd/Prtry/Cd")
+        part.text_at("BkTxCd/Prtry/Cd")
     } else {
         codes.as_str()
     };
-    let direction = part.text("CdtDbtInd");
-    let currency = part.first("Amt").attribute("Ccy");
-    let is_reversal = matches!(part.text("RvslInd"), "true" | "1");
-    let mut entry = Entry::on(part.line());
+    let direction = part.text_at("CdtDbtInd");
+    let currency = part.find("Amt").attribute("Ccy");
+    let is_reversal = matches!(part.text_at("RvslInd"), "true" | "1");
+    let mut entry = Entry::at_line(part.line());
 
     entry
-        .day("date", day("BookgDt").or_else(|| day("ValDt")))
-        .day("value_date", day("ValDt"))
-        .number("amount", amount(part))
-        .text("currency", currency)
-        .text("account", account)
-        .text("description", &remittance(part))
-        .text("booking_text", part.text("AddtlNtryInf"))
-        .text("bank_reference", part.text("AcctSvcrRef"))
-        .text("type_code", codes)
-        .text("reversal", if is_reversal { "yes" } else { "" });
+        .add_date("date", day("BookgDt").or_else(|| day("ValDt")))
+        .add_date("value_date", day("ValDt"))
+        .add_number("amount", amount_of(part))
+        .add_text("currency", currency)
+        .add_text("account", account)
+        .add_text("description", &remittance_text(part))
+        .add_text("booking_text", part.text_at("AddtlNtryInf"))
+        .add_text("bank_reference", part.text_at("AcctSvcrRef"))
+        .add_text("type_code", codes)
+        .add_text("reversal", if is_reversal { "yes" } else { "" });
 
     // A reversal names the parties of the payment that it undoes.
     let other_party = |direction: &str| {
@@ -138,24 +138,24 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
             "Cdtr"
         }
     };
-    let batch = part.all(&["TxDtls"]);
+    let batch = part.find_all(&["TxDtls"]);
     if let [details] = batch[..] {
         let party = other_party(direction);
         entry
-            .text("counterparty", details.text(&format!("{party}/Nm")))
-            .text(
+            .add_text("counterparty", details.text_at(&format!("{party}/Nm")))
+            .add_text(
                 "ultimate_counterparty",
-                details.text(&format!("Ultmt{party}/Nm")),
+                details.text_at(&format!("Ultmt{party}/Nm")),
             )
-            .text(
+            .add_text(
                 "counterparty_account",
-                details.text(&format!("{party}Acct/Id")),
+                details.text_at(&format!("{party}Acct/Id")),
             )
-            .text("counterparty_bank", details.text(&format!("{party}Agt")))
-            .text("reference", details.text("CdtrRefInf/Ref"))
-            .text("end_to_end_id", details.text("EndToEndId"))
-            .text("mandate", details.text("MndtId"))
-            .text("details", details.text("AddtlTxInf"));
+            .add_text("counterparty_bank", details.text_at(&format!("{party}Agt")))
+            .add_text("reference", details.text_at("CdtrRefInf/Ref"))
+            .add_text("end_to_end_id", details.text_at("EndToEndId"))
+            .add_text("mandate", details.text_at("MndtId"))
+            .add_text("details", details.text_at("AddtlTxInf"));
         return entry;
     }
 
@@ -168,8 +168,8 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
         // as the instructed amount.
         let amounts = [
             details.child("Amt"),
-            details.first("AmtDtls/TxAmt/Amt"),
-            details.first("AmtDtls/InstdAmt/Amt"),
+            details.find("AmtDtls/TxAmt/Amt"),
+            details.find("AmtDtls/InstdAmt/Amt"),
         ];
         let own_amount = amounts
             .into_iter()
@@ -185,15 +185,21 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
         };
 
         entry
-            .number(&field("amount"), signed(own_amount.own_text(), direction))
-            .text(&field("currency"), foreign_currency)
-            .text(&field("counterparty"), details.text(&format!("{party}/Nm")))
-            .text(
-                &field("counterparty_account"),
-                details.text(&format!("{party}Acct/Id")),
+            .add_number(
+                &field("amount"),
+                parse_signed_amount(own_amount.own_text(), direction),
             )
-            .text(&field("description"), &remittance(*details))
-            .text(&field("mandate"), details.text("MndtId"));
+            .add_text(&field("currency"), foreign_currency)
+            .add_text(
+                &field("counterparty"),
+                details.text_at(&format!("{party}/Nm")),
+            )
+            .add_text(
+                &field("counterparty_account"),
+                details.text_at(&format!("{party}Acct/Id")),
+            )
+            .add_text(&field("description"), &remittance_text(*details))
+            .add_text(&field("mandate"), details.text_at("MndtId"));
     }
 
     if let Some(first) = batch.get(BATCH_PARTS_MAX) {
@@ -208,9 +214,9 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
     entry
 }
 
-fn remittance(part: Tree<'_>) -> String {
+fn remittance_text(part: Tree<'_>) -> String {
     let lines = part
-        .all(&["Ustrd"])
+        .find_all(&["Ustrd"])
         .into_iter()
         .flat_map(Tree::leaves)
         .map(|leaf| leaf.text.trim());

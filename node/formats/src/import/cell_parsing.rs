@@ -14,29 +14,29 @@ use allod_protocol::model::value::{Date, Decimal, Moment};
 use jiff::{fmt::strtime::BrokenDownTime, tz::TimeZone};
 use serde::{Deserialize, Serialize};
 
-use super::words::{Way, is_filler, measure, month};
+use super::vocabulary::{Direction, is_date_filler, parse_measure, parse_month};
 
 /// The longest number or date, with its prefix and suffix.
-const WRITTEN_MAX_BYTES: usize = 48;
+const CELL_MAX_BYTES: usize = 48;
 /// The longest prefix and suffix of a number together, which hold its sign, currency and direction.
-const BESIDE_MAX_BYTES: usize = 20;
+const AFFIXES_MAX_BYTES: usize = 20;
 
 /// The decimal separators that the cells have shown so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Numbers {
-    dot: bool,
-    comma: bool,
+pub(super) struct NumberFormat {
+    has_decimal_dot: bool,
+    has_decimal_comma: bool,
 }
 
 /// A parsed number with its sign, direction and unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Amount {
     /// The absolute value.
-    pub(super) size: Decimal,
+    pub(super) magnitude: Decimal,
     /// Whether it has a minus or parentheses.
     pub(super) is_negative: bool,
     /// The direction, from a `DR` or `CR` next to it.
-    pub(super) way: Option<Way>,
+    pub(super) direction: Option<Direction>,
     /// Its currency or unit. A draft has it among its fields instead.
     #[serde(skip)]
     pub(super) measure: Option<&'static str>,
@@ -45,41 +45,41 @@ pub(super) struct Amount {
 impl Amount {
     /// The number with the sign that it was written with.
     pub(super) fn signed(self) -> Decimal {
-        if self.is_negative || self.way == Some(Way::Out) {
-            self.size.negated()
+        if self.is_negative || self.direction == Some(Direction::Out) {
+            self.magnitude.negated()
         } else {
-            self.size
+            self.magnitude
         }
     }
 }
 
 /// A number whose decimal separator is not decided yet.
-struct Shape<'t> {
-    body: &'t str,
-    says: Says,
-    beside: Beside,
+struct NumberParts<'t> {
+    digits: &'t str,
+    separator: Separator,
+    affixes: Affixes,
 }
 
 /// The prefix and suffix of a number.
 #[derive(Default)]
-struct Beside {
-    signs: usize,
+struct Affixes {
+    sign_count: usize,
     is_negative: bool,
-    opened: bool,
-    closed: bool,
-    way: Option<Way>,
+    has_open_parenthesis: bool,
+    has_close_parenthesis: bool,
+    direction: Option<Direction>,
     measure: Option<&'static str>,
 }
 
 /// What the digits of one cell show about the decimal separator.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Says {
+enum Separator {
     /// There is no point or comma.
-    Whole,
+    Absent,
     /// The decimal separator is this character.
-    Point(char),
+    Decimal(char),
     /// This character is a decimal or a thousands separator.
-    Either(char),
+    Ambiguous(char),
 }
 
 /// Whether this character can only be a thousands separator.
@@ -87,24 +87,24 @@ fn is_blank_or_apostrophe(letter: char) -> bool {
     matches!(letter, ' ' | '\u{a0}' | '\u{202f}' | '\'' | '’')
 }
 
-impl Beside {
+impl Affixes {
     /// Parses signs, parentheses, a currency and a direction. Anything else means that the cell is
     /// text.
-    fn read(&mut self, text: &str) -> Option<()> {
+    fn parse(&mut self, text: &str) -> Option<()> {
         let mut rest = text.trim_start();
         while let Some(letter) = rest.chars().next() {
             let end = match letter {
                 '-' | '−' | '–' | '+' => {
-                    self.signs += 1;
+                    self.sign_count += 1;
                     self.is_negative |= letter != '+';
                     letter.len_utf8()
                 }
                 '(' => {
-                    self.opened = true;
+                    self.has_open_parenthesis = true;
                     1
                 }
                 ')' => {
-                    self.closed = true;
+                    self.has_close_parenthesis = true;
                     1
                 }
                 _ => {
@@ -113,7 +113,7 @@ impl Beside {
                             || matches!(letter, '-' | '−' | '–' | '+' | '(' | ')')
                     };
                     let end = rest.find(ends).unwrap_or(rest.len());
-                    self.word(&rest[..end])?;
+                    self.parse_word(&rest[..end])?;
                     end
                 }
             };
@@ -123,13 +123,13 @@ impl Beside {
     }
 
     /// Records a currency or a direction. Returns `None` for any other word, and for a second one.
-    fn word(&mut self, word: &str) -> Option<()> {
-        if let Some(found) = measure(word)
+    fn parse_word(&mut self, word: &str) -> Option<()> {
+        if let Some(found) = parse_measure(word)
             && self.measure.is_none()
         {
             self.measure = Some(found);
-        } else if self.way.is_none() {
-            self.way = Some(Way::of(word)?);
+        } else if self.direction.is_none() {
+            self.direction = Some(Direction::from_marker(word)?);
         } else {
             return None;
         }
@@ -139,7 +139,7 @@ impl Beside {
 
 /// Strips whitespace, bidirectional marks, and the quoting that keeps a spreadsheet from
 /// reformatting a cell.
-fn unwrapped(text: &str) -> &str {
+fn unquote(text: &str) -> &str {
     let text = text.trim_matches(|letter: char| {
         letter.is_whitespace() || matches!(letter, '\u{200e}' | '\u{200f}')
     });
@@ -149,9 +149,9 @@ fn unwrapped(text: &str) -> &str {
 }
 
 /// Splits a cell into its digits and its affixes. Returns `None` if it is not a number.
-fn shape(text: &str) -> Option<Shape<'_>> {
-    let text = unwrapped(text);
-    if text.len() > WRITTEN_MAX_BYTES {
+fn split_number(text: &str) -> Option<NumberParts<'_>> {
+    let text = unquote(text);
+    if text.len() > CELL_MAX_BYTES {
         return None;
     }
 
@@ -165,65 +165,66 @@ fn shape(text: &str) -> Option<Shape<'_>> {
     let is_number_char = |letter: char| {
         letter.is_ascii_digit() || matches!(letter, '.' | ',') || is_blank_or_apostrophe(letter)
     };
-    if text.len() - body.len() > BESIDE_MAX_BYTES || !body.chars().all(is_number_char) {
+    if text.len() - body.len() > AFFIXES_MAX_BYTES || !body.chars().all(is_number_char) {
         return None;
     }
 
-    let mut affixes = Beside::default();
-    affixes.read(&text[..end - body.len()])?;
+    let mut affixes = Affixes::default();
+    affixes.parse(&text[..end - body.len()])?;
     // `C12` is a seat number, not a credit.
-    if affixes.way.is_some() && !body.contains(['.', ',']) {
+    if affixes.direction.is_some() && !body.contains(['.', ',']) {
         return None;
     }
 
     // Some countries write zero cents as a dash.
     let suffix = &text[end..];
-    affixes.read(
+    affixes.parse(
         [".-", ".–", ".—", ",-", ",–"]
             .iter()
             .find_map(|dash| suffix.strip_prefix(dash))
             .unwrap_or(suffix),
     )?;
-    if affixes.signs > 1 || affixes.opened != affixes.closed {
+    if affixes.sign_count > 1 || affixes.has_open_parenthesis != affixes.has_close_parenthesis {
         return None;
     }
 
     let count = |mark: char| body.matches(mark).count();
     let separator = match (count('.'), count(',')) {
-        (0, 0) => Says::Whole,
-        (1, 0) => one_mark(body, '.'),
-        (0, 1) => one_mark(body, ','),
-        (_, 0) => Says::Point(','),
-        (0, _) => Says::Point('.'),
-        _ if body.rfind('.') > body.rfind(',') => Says::Point('.'),
-        _ => Says::Point(','),
+        (0, 0) => Separator::Absent,
+        (1, 0) => classify_single_mark(body, '.'),
+        (0, 1) => classify_single_mark(body, ','),
+        (_, 0) => Separator::Decimal(','),
+        (0, _) => Separator::Decimal('.'),
+        _ if body.rfind('.') > body.rfind(',') => Separator::Decimal('.'),
+        _ => Separator::Decimal(','),
     };
-    Some(Shape {
-        body,
-        says: separator,
-        beside: affixes,
+    Some(NumberParts {
+        digits: body,
+        separator,
+        affixes,
     })
 }
 
 /// Classifies a single point or comma. It may separate thousands only if three digits follow and
 /// one to three precede it, without a leading 0.
-fn one_mark(body: &str, mark: char) -> Says {
+fn classify_single_mark(body: &str, mark: char) -> Separator {
     let (before, after) = body.split_once(mark).expect("the mark was counted");
     let may_separate_thousands = after.len() == 3
         && (1..=3).contains(&before.len())
         && !before.starts_with('0')
         && before.bytes().all(|byte| byte.is_ascii_digit());
     if may_separate_thousands {
-        Says::Either(mark)
+        Separator::Ambiguous(mark)
     } else {
-        Says::Point(mark)
+        Separator::Decimal(mark)
     }
 }
 
 /// Parses digits with this decimal separator. Returns `None` if they are wrongly grouped.
-fn size(body: &str, point: char) -> Option<Decimal> {
+fn parse_magnitude(body: &str, point: char) -> Option<Decimal> {
     let (whole, fraction) = body.rsplit_once(point).unwrap_or((body, ""));
-    let groups = whole.split(|letter| letter == other(point) || is_blank_or_apostrophe(letter));
+    let groups = whole
+        .split(|letter| letter == thousands_separator_for(point) || is_blank_or_apostrophe(letter));
     let all_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let mut middle = groups.clone();
     let is_well_grouped = match (middle.next(), middle.next_back()) {
@@ -258,22 +259,22 @@ fn size(body: &str, point: char) -> Option<Decimal> {
     Some(Decimal::new(coefficient, scale))
 }
 
-fn other(point: char) -> char {
+fn thousands_separator_for(point: char) -> char {
     if point == '.' { ',' } else { '.' }
 }
 
-impl Numbers {
+impl NumberFormat {
     /// The format with a known decimal separator.
     pub(super) const fn with_point(point: char) -> Self {
         Self {
-            dot: point == '.',
-            comma: point == ',',
+            has_decimal_dot: point == '.',
+            has_decimal_comma: point == ',',
         }
     }
 
     /// The decimal separator, if the cells have shown one and no other.
-    pub(super) fn point(self) -> Option<char> {
-        match (self.dot, self.comma) {
+    pub(super) fn decimal_separator(self) -> Option<char> {
+        match (self.has_decimal_dot, self.has_decimal_comma) {
             (true, false) => Some('.'),
             (false, true) => Some(','),
             _ => None,
@@ -282,23 +283,23 @@ impl Numbers {
 
     /// Learns the decimal separator from a cell. Returns whether the cell is a number.
     pub(super) fn observe(&mut self, text: &str) -> bool {
-        let Some(Shape {
-            body,
-            says: separator,
+        let Some(NumberParts {
+            digits: body,
+            separator,
             ..
-        }) = shape(text)
+        }) = split_number(text)
         else {
             return false;
         };
 
         let point = match separator {
-            Says::Whole => '.',
-            Says::Either(_) => return true,
-            Says::Point(point) => point,
+            Separator::Absent => '.',
+            Separator::Ambiguous(_) => return true,
+            Separator::Decimal(point) => point,
         };
-        let is_number = size(body, point).is_some();
-        self.dot |= is_number && separator == Says::Point('.');
-        self.comma |= is_number && separator == Says::Point(',');
+        let is_number = parse_magnitude(body, point).is_some();
+        self.has_decimal_dot |= is_number && separator == Separator::Decimal('.');
+        self.has_decimal_comma |= is_number && separator == Separator::Decimal(',');
         is_number
     }
 
@@ -308,41 +309,48 @@ impl Numbers {
     }
 
     /// Combines the evidence of both.
-    pub(super) fn and(self, other: Self) -> Self {
+    pub(super) fn merge(self, other: Self) -> Self {
         Self {
-            dot: self.dot || other.dot,
-            comma: self.comma || other.comma,
+            has_decimal_dot: self.has_decimal_dot || other.has_decimal_dot,
+            has_decimal_comma: self.has_decimal_comma || other.has_decimal_comma,
         }
     }
 
     /// Whether this number is still ambiguous.
-    pub(super) fn is_unclear(self, text: &str) -> bool {
-        self.dot == self.comma
-            && shape(text).is_some_and(|shape| matches!(shape.says, Says::Either(_)))
+    pub(super) fn is_ambiguous(self, text: &str) -> bool {
+        self.has_decimal_dot == self.has_decimal_comma
+            && split_number(text)
+                .is_some_and(|shape| matches!(shape.separator, Separator::Ambiguous(_)))
     }
 
     /// The number, if it can be read in one way only.
-    pub(super) fn amount(self, text: &str) -> Option<Amount> {
-        let Shape { body, says, beside } = shape(text)?;
+    pub(super) fn parse_amount(self, text: &str) -> Option<Amount> {
+        let NumberParts {
+            digits: body,
+            separator: says,
+            affixes: beside,
+        } = split_number(text)?;
         let point = match says {
-            Says::Whole => '.',
-            Says::Point(point) => point,
-            Says::Either(_) if self.dot == self.comma => return None,
-            Says::Either(_) if self.dot => '.',
-            Says::Either(_) => ',',
+            Separator::Absent => '.',
+            Separator::Decimal(point) => point,
+            Separator::Ambiguous(_) if self.has_decimal_dot == self.has_decimal_comma => {
+                return None;
+            }
+            Separator::Ambiguous(_) if self.has_decimal_dot => '.',
+            Separator::Ambiguous(_) => ',',
         };
-        let Beside {
+        let Affixes {
             is_negative,
-            opened,
-            way,
+            has_open_parenthesis: opened,
+            direction: way,
             measure,
             ..
         } = beside;
 
         Some(Amount {
-            size: size(body, point)?,
+            magnitude: parse_magnitude(body, point)?,
             is_negative: is_negative || opened,
-            way,
+            direction: way,
             measure,
         })
     }
@@ -350,31 +358,31 @@ impl Numbers {
 
 /// The orders of day and month that the cells have shown so far.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Days {
+pub(super) struct DateFormat {
     day_first: bool,
     month_first: bool,
     /// Whether the user said that a two-digit year comes first.
     year_first: bool,
     /// Whether the user gave the order, which allows dates of six digits.
-    is_said: bool,
+    is_user_defined: bool,
 }
 
 /// Three numbers and the mark between them, as in `14.03.26`, `2026. 03. 14.`, `03/14'26` or
 /// `2026年3月14日`. A time without a colon may follow.
-fn three(text: &str) -> Option<(char, [&str; 3])> {
-    fn digits(text: &str) -> Option<(&str, &str)> {
+fn split_date(text: &str) -> Option<(char, [&str; 3])> {
+    fn take_digits(text: &str) -> Option<(&str, &str)> {
         let end = text
             .find(|letter: char| !letter.is_ascii_digit())
             .unwrap_or(text.len());
         (1..=4).contains(&end).then(|| text.split_at(end))
     }
-    let (first, rest) = digits(text)?;
+    let (first, rest) = take_digits(text)?;
     let mark = rest
         .chars()
         .next()
         .filter(|mark| matches!(mark, '.' | '/' | '-' | '年' | '년'))?;
-    let (second, rest) = digits(rest[mark.len_utf8()..].trim_start())?;
-    let (third, rest) = digits(rest.strip_prefix([mark, '\'', '月', '월'])?.trim_start())?;
+    let (second, rest) = take_digits(rest[mark.len_utf8()..].trim_start())?;
+    let (third, rest) = take_digits(rest.strip_prefix([mark, '\'', '月', '월'])?.trim_start())?;
 
     let is_time = rest.strip_prefix([' ', 'T', '-']).is_some_and(|time| {
         time.len() >= 4
@@ -389,14 +397,14 @@ fn three(text: &str) -> Option<(char, [&str; 3])> {
     (is_time || is_end).then_some((mark, [first, second, third]))
 }
 
-fn are_digits(text: &str, lengths: &[usize]) -> bool {
+fn is_digits_of_length(text: &str, lengths: &[usize]) -> bool {
     lengths.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Parses day, month and year from `05 MAR 2021`, `May 23, 2023` or `1er août 2024`.
-fn named(text: &str) -> Option<(&str, u8, &str)> {
+fn split_date_with_month_name(text: &str) -> Option<(&str, u8, &str)> {
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
-    if text.len() > WRITTEN_MAX_BYTES || !(3..=6).contains(&digits) {
+    if text.len() > CELL_MAX_BYTES || !(3..=6).contains(&digits) {
         return None;
     }
 
@@ -413,11 +421,11 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
         rest = after.trim_start_matches(separates);
         if is_digit {
             *numbers.iter_mut().find(|number| number.is_empty())? = word;
-        } else if let Some(month) = month(word)
+        } else if let Some(month) = parse_month(word)
             && named_month.is_none()
         {
             named_month = Some(month);
-        } else if !is_filler(word) {
+        } else if !is_date_filler(word) {
             return None;
         }
     }
@@ -436,7 +444,7 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
 }
 
 /// Builds a date from its digits. A year of two digits needs a `century`.
-fn date(year: &str, month: &str, day: &str, century: Option<u8>) -> Option<Date> {
+fn date_from_parts(year: &str, month: &str, day: &str, century: Option<u8>) -> Option<Date> {
     let year = match (year.len(), century) {
         (4, _) => year.parse().ok()?,
         (2, Some(century)) => i16::from(century) * 100 + year.parse::<i16>().ok()?,
@@ -449,13 +457,13 @@ fn is_over_12(number: &str) -> bool {
     number.parse().is_ok_and(|number: u16| number > 12)
 }
 
-impl Days {
+impl DateFormat {
     /// The format in which `03/04/26` is in April.
     pub(super) const DAY_FIRST: Self = Self {
         day_first: true,
         month_first: false,
         year_first: false,
-        is_said: true,
+        is_user_defined: true,
     };
 
     /// The format in which `03/04/26` is in March.
@@ -463,7 +471,7 @@ impl Days {
         day_first: false,
         month_first: true,
         year_first: false,
-        is_said: true,
+        is_user_defined: true,
     };
 
     /// The format in which `26-03-14` is in 2026.
@@ -472,13 +480,13 @@ impl Days {
             day_first: false,
             month_first: false,
             year_first: true,
-            is_said: true,
+            is_user_defined: true,
         }
     }
 
     /// Learns the order of day and month from a cell.
     pub(super) fn observe(&mut self, text: &str) {
-        let Some((mark, [first, second, _])) = three(unwrapped(text)) else {
+        let Some((mark, [first, second, _])) = split_date(unquote(text)) else {
             return;
         };
         if first.len() > 2 {
@@ -495,7 +503,7 @@ impl Days {
     }
 
     /// Combines the evidence of both.
-    pub(super) fn and(self, other: Self) -> Self {
+    pub(super) fn merge(self, other: Self) -> Self {
         Self {
             day_first: self.day_first || other.day_first,
             month_first: self.month_first || other.month_first,
@@ -505,60 +513,65 @@ impl Days {
 
     /// Uses the user's answer only if the cells prove nothing, since the answer may have been about
     /// another file.
-    pub(super) fn or_said(self, answer: Option<Self>) -> Self {
+    pub(super) fn or_answer(self, answer: Option<Self>) -> Self {
         match answer {
             Some(answer) if answer.year_first || self.day_first == self.month_first => answer,
             _ => Self {
-                is_said: answer.is_some(),
+                is_user_defined: answer.is_some(),
                 ..self
             },
         }
     }
 
     /// Whether this date is still ambiguous.
-    pub(super) fn is_unclear(self, text: &str) -> bool {
+    pub(super) fn is_ambiguous(self, text: &str) -> bool {
         let orders = [Self::DAY_FIRST, Self::MONTH_FIRST, Self::year_first()];
-        let orders = &orders[..if are_digits(text, &[6]) { 3 } else { 2 }];
-        self.date(text, Some(20)).is_none()
+        let orders = &orders[..if is_digits_of_length(text, &[6]) {
+            3
+        } else {
+            2
+        }];
+        self.parse_date(text, Some(20)).is_none()
             && orders
                 .iter()
-                .any(|order| order.date(text, Some(20)).is_some())
+                .any(|order| order.parse_date(text, Some(20)).is_some())
     }
 
     /// Parses a date if it is unambiguous. It is if the month is named, the year comes first,
     /// points separate the parts, one part exceeds 12, or other cells show the order. A two-digit
     /// year needs `century`.
-    pub(super) fn date(self, text: &str, century: Option<u8>) -> Option<Date> {
-        let text = unwrapped(text);
+    pub(super) fn parse_date(self, text: &str, century: Option<u8>) -> Option<Date> {
+        let text = unquote(text);
         // OFX writes the zone in brackets, and some banks copy that into their tables.
         let timed = text
             .split_once([' ', 'T'])
-            .filter(|(_, time)| are_digits(time, &[4, 6]));
+            .filter(|(_, time)| is_digits_of_length(time, &[4, 6]));
         let compact = timed
             .or_else(|| text.split_once('['))
             .map_or(text, |(day, _)| day);
-        if are_digits(compact, &[8, 12, 14])
-            && let Some(day) = date(&compact[..4], &compact[4..6], &compact[6..8], None)
+        if is_digits_of_length(compact, &[8, 12, 14])
+            && let Some(day) = date_from_parts(&compact[..4], &compact[4..6], &compact[6..8], None)
         {
             return Some(day);
         }
 
-        let ends_with_year = are_digits(text, &[8]) && matches!(&text[4..6], "19" | "20");
-        let is_compact = ends_with_year || (self.is_said && are_digits(text, &[6]));
+        let ends_with_year = is_digits_of_length(text, &[8]) && matches!(&text[4..6], "19" | "20");
+        let is_compact =
+            ends_with_year || (self.is_user_defined && is_digits_of_length(text, &[6]));
         let parts = if is_compact {
             Some(('/', [&text[..2], &text[2..4], &text[4..]]))
         } else {
-            three(text)
+            split_date(text)
         };
         let Some((mark, [first, second, third])) = parts else {
-            let (day, month, year) = named(text)?;
-            return date(year, &month.to_string(), day, century);
+            let (day, month, year) = split_date_with_month_name(text)?;
+            return date_from_parts(year, &month.to_string(), day, century);
         };
         if first.len() == 4 {
-            return date(first, second, third, None);
+            return date_from_parts(first, second, third, None);
         }
         if self.year_first && first.len() == 2 && third.len() <= 2 {
-            return date(first, second, third, century);
+            return date_from_parts(first, second, third, century);
         }
 
         let are_equal = first.trim_start_matches('0') == second.trim_start_matches('0');
@@ -567,7 +580,7 @@ impl Days {
             _ if is_over_12(second) => false,
             // Points mean that the day is first, unless other cells prove the opposite. The user's
             // answer may be about slashes.
-            (_, month_first) if mark == '.' => !month_first || self.is_said,
+            (_, month_first) if mark == '.' => !month_first || self.is_user_defined,
             (day_first, month_first) if day_first != month_first => day_first,
             _ => return None,
         };
@@ -577,29 +590,30 @@ impl Days {
         } else {
             (second, first)
         };
-        date(third, month, day, century)
+        date_from_parts(third, month, day, century)
     }
 }
 
 /// Whether this is a date in any order of its parts.
-pub(super) fn is_day(text: &str) -> bool {
+pub(super) fn is_date(text: &str) -> bool {
     // This quickly rejects texts and amounts, which most cells are.
-    if text.len() > WRITTEN_MAX_BYTES
+    if text.len() > CELL_MAX_BYTES
         || text.bytes().filter(u8::is_ascii_digit).count() < 3
-        || are_digits(unwrapped(text), &[6, 12, 14])
+        || is_digits_of_length(unquote(text), &[6, 12, 14])
     {
         return false;
     }
-    [Days::DAY_FIRST, Days::MONTH_FIRST]
+    [DateFormat::DAY_FIRST, DateFormat::MONTH_FIRST]
         .iter()
-        .any(|order| order.date(text, Some(20)).is_some())
+        .any(|order| order.parse_date(text, Some(20)).is_some())
 }
 
 /// Whether these are digits that may be a day, but are as likely a number: `260314`,
 /// `20260314120000`.
-pub(super) fn is_compact_day(text: &str) -> bool {
-    are_digits(text, &[6, 12, 14])
-        && (Days::default().date(text, Some(20)).is_some() || Days::default().is_unclear(text))
+pub(super) fn is_compact_date(text: &str) -> bool {
+    is_digits_of_length(text, &[6, 12, 14])
+        && (DateFormat::default().parse_date(text, Some(20)).is_some()
+            || DateFormat::default().is_ambiguous(text))
 }
 
 /// Whether dates such as `26-03-14` look as if the year came first: the last number changes more
@@ -609,15 +623,18 @@ pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> b
     let mut lasts = BTreeSet::new();
     let mut first_exceeds_last = true;
     for cell in cells {
-        let compact = are_digits(cell, &[6]).then(|| ('-', [&cell[..2], &cell[2..4], &cell[4..]]));
-        let Some((mark, [first, _, last])) = compact.or_else(|| three(cell)) else {
+        let compact =
+            is_digits_of_length(cell, &[6]).then(|| ('-', [&cell[..2], &cell[2..4], &cell[4..]]));
+        let Some((mark, [first, _, last])) = compact.or_else(|| split_date(cell)) else {
             continue;
         };
 
         if first.len() != 2
             || last.len() != 2
             || first < "10"
-            || Days::year_first().date(cell, Some(20)).is_none()
+            || DateFormat::year_first()
+                .parse_date(cell, Some(20))
+                .is_none()
         {
             return false;
         }
@@ -630,8 +647,8 @@ pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> b
 }
 
 /// The day with which a cell begins, by a pattern of `strptime`.
-pub(super) fn by_format(format: &str, text: &str) -> Option<Date> {
-    let (parts, _) = BrokenDownTime::parse_prefix(format, unwrapped(text)).ok()?;
+pub(super) fn parse_with_pattern(format: &str, text: &str) -> Option<Date> {
+    let (parts, _) = BrokenDownTime::parse_prefix(format, unquote(text)).ok()?;
     let day = parts
         .to_date()
         .or_else(|_| {
@@ -649,7 +666,7 @@ pub(super) fn by_format(format: &str, text: &str) -> Option<Date> {
 }
 
 /// Parses a day between 2000 and 2060 from a spreadsheet's serial number or from Unix time in UTC.
-pub(super) fn counted_day(text: &str) -> Option<Date> {
+pub(super) fn parse_serial_date(text: &str) -> Option<Date> {
     const SPREADSHEET_1970: i64 = 25_569;
     let seconds = match text.trim().parse::<i64>().ok()? {
         days @ 36_526..58_440 => (days - SPREADSHEET_1970) * 86_400,
@@ -662,7 +679,7 @@ pub(super) fn counted_day(text: &str) -> Option<Date> {
 }
 
 /// Strips the time from a text such as `2024-03-05 12:30`, and returns whether it had one.
-pub(super) fn without_hour(text: &str) -> (&str, bool) {
+pub(super) fn strip_time(text: &str) -> (&str, bool) {
     let text = text.trim();
     let Some(colon) = text.find(':') else {
         return (text, false);
@@ -676,7 +693,7 @@ pub(super) fn without_hour(text: &str) -> (&str, bool) {
 
 /// Parses a time with a zone, in RFC 3339 or as `2018-02-25 12:34:56 +0000` or
 /// `2018-02-25 12:34:56 UTC`.
-pub(super) fn instant(text: &str) -> Option<Moment> {
+pub(super) fn parse_instant(text: &str) -> Option<Moment> {
     let text = text.trim();
     if let Some(moment) = Moment::parse(text) {
         return Some(moment);
@@ -699,7 +716,7 @@ pub(super) fn instant(text: &str) -> Option<Moment> {
 }
 
 /// The day with which `20261231` or `20261231T1800` begins.
-pub(super) fn compact_day(text: &str) -> Option<Date> {
+pub(super) fn parse_compact_date(text: &str) -> Option<Date> {
     Date::parse(&format!(
         "{}-{}-{}",
         text.get(..4)?,
@@ -709,7 +726,7 @@ pub(super) fn compact_day(text: &str) -> Option<Date> {
 }
 
 /// Parses a number without thousands separators, such as `-6.60`, `107,` or `+.5`.
-pub(super) fn plain_number(text: &str) -> Option<Decimal> {
+pub(super) fn parse_plain_number(text: &str) -> Option<Decimal> {
     let text = text.trim();
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
     let (whole, fraction) = digits.split_once(['.', ',']).unwrap_or((digits, ""));

@@ -14,10 +14,11 @@ use allod_protocol::model::path::Kind;
 use serde::Deserialize;
 
 use super::{
-    Encoded, Format, Hints, ImportError, Records, TableMap, TableMaps,
+    EncodedImport, Format, Hints, ImportError, Records, TableMap, TableMaps,
     budget::Budget,
     limits::{
-        FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READING, WORD_MAX_BYTES, WORDS_MAX,
+        FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READER_LIMITS, WORD_MAX_BYTES,
+        WORDS_MAX,
     },
     paper,
 };
@@ -26,11 +27,11 @@ use super::{
 const RECORD_MAX_BYTES: usize = FILE_MAX_BYTES;
 
 /// The sandbox job that reads a file into records.
-pub static RECORDS: Job = Job::new("records", READING, work);
+pub static RECORDS: Job = Job::new("records", READER_LIMITS, run_in_child);
 
 /// Reads a file in a child of its own. This blocks. The bytes are dropped as soon as the child has
 /// them.
-pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, ImportError> {
+pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<EncodedImport, ImportError> {
     let size_bytes = bytes.as_ref().len();
     if size_bytes > FILE_MAX_BYTES {
         return Err(ImportError::TooLarge { bytes: size_bytes });
@@ -38,7 +39,7 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, Import
 
     // A PDF gets the narrower limits of its own job, and is kept even if it kills that child.
     if hints.about.is_none()
-        && hints.format.is_none_or(Format::is_paper)
+        && hints.format.is_none_or(Format::is_document)
         && paper::is_pdf(bytes.as_ref())
     {
         return paper::import_confined(bytes.as_ref(), &hints);
@@ -112,9 +113,9 @@ impl OwnedHints {
     }
 }
 
-fn work(parent: &Parent) -> io::Result<()> {
-    let hints: OwnedHints = parent.order()?;
-    let outcome = super::read_encoded(&parent.whole_file()?, hints.as_hints());
+fn run_in_child(parent: &Parent) -> io::Result<()> {
+    let hints: OwnedHints = parent.parameters()?;
+    let outcome = super::read_encoded(&parent.read_whole_file()?, hints.as_hints());
     // The node is about to hold the records too.
     give_back_memory();
     send(outcome, &mut |frame| parent.send(frame))
@@ -122,11 +123,11 @@ fn work(parent: &Parent) -> io::Result<()> {
 
 /// Encodes a reader's outcome as frames, and passes each to `send_frame`.
 pub fn send(
-    outcome: Result<Encoded, ImportError>,
+    outcome: Result<EncodedImport, ImportError>,
     send_frame: &mut dyn FnMut(&[u8]) -> io::Result<()>,
 ) -> io::Result<()> {
     send_frame(&serde_json::to_vec(&outcome)?)?;
-    outcome.map_or(Ok(()), |read| read.records.frames(send_frame))
+    outcome.map_or(Ok(()), |read| read.records.send_frames(send_frame))
 }
 
 /// Reads and validates a child's result for a file of `file_bytes` bytes. The inner result is the
@@ -137,18 +138,20 @@ pub fn send(
 pub fn receive(
     mut stream: Stream<impl Read + Seek>,
     file_bytes: usize,
-) -> Result<Result<Encoded, ImportError>, Stopped> {
-    let mut imported = match stream.json::<Result<Encoded, ImportError>>(OUTCOME_MAX_BYTES)? {
-        Ok(imported) => imported,
-        // A reader can only exceed its budget. Accepting another cause would let it choose whether
-        // the file is retried.
-        Err(ImportError::Stopped { .. }) => return Err(Stopped::Output),
-        Err(error) => return stream.end().map(|()| Err(error)),
-    };
+) -> Result<Result<EncodedImport, ImportError>, Stopped> {
+    let mut imported =
+        match stream.require_json::<Result<EncodedImport, ImportError>>(OUTCOME_MAX_BYTES)? {
+            Ok(imported) => imported,
+            // A reader can only exceed its budget. Accepting another cause would let it choose
+            // whether the file is retried.
+            Err(ImportError::Stopped { .. }) => return Err(Stopped::Output),
+            Err(error) => return stream.require_end().map(|()| Err(error)),
+        };
 
-    let mut budget = Budget::of(file_bytes);
-    imported.records = Records::with_words(&stream.bytes(WORDS_MAX * (1 + WORD_MAX_BYTES))?)?;
-    while let Some(record) = stream.frame(RECORD_MAX_BYTES)? {
+    let mut budget = Budget::for_file(file_bytes);
+    imported.records =
+        Records::from_dictionary_frame(&stream.require_frame(WORDS_MAX * (1 + WORD_MAX_BYTES))?)?;
+    while let Some(record) = stream.next_frame(RECORD_MAX_BYTES)? {
         imported.records.push_checked(&record, &mut budget)?;
     }
 
@@ -167,7 +170,7 @@ pub fn receive(
 
 #[cfg(test)]
 mod tests {
-    use allod_platform::sandbox::sent;
+    use allod_platform::sandbox::encode_frames;
     use allod_protocol::model::{
         path::FieldName,
         value::{Scalar, Value},
@@ -182,13 +185,13 @@ mod tests {
                            DTSTART;TZID=Europe/Paris:20240715T100000\nEND:VEVENT\nEND:VCALENDAR\n";
 
     fn hints() -> Hints<'static> {
-        Hints::of("file", None, None)
+        Hints::new("file", None, None)
     }
 
     /// What the node returns for a valid outcome that is followed by these frames.
     fn received(frames: &[&[u8]]) -> Result<usize, Stopped> {
         let outcome = serde_json::to_vec(&import::read(TABLE, hints())).unwrap();
-        let stream = RECORDS.replay(&sent(&[&[&outcome[..]], frames].concat()), TABLE);
+        let stream = RECORDS.replay(&encode_frames(&[&[&outcome[..]], frames].concat()), TABLE);
         Ok(receive(stream, TABLE.len())?.unwrap().records.len())
     }
 
@@ -198,20 +201,20 @@ mod tests {
             .into_iter()
             .map(|value| (FieldName::parse("text").unwrap(), value));
         let mut item = ImportItem::new("note/a".parse().unwrap(), fields.collect());
-        item.identity.likely = vec![String::new(); likely];
+        item.identity.natural_keys = vec![String::new(); likely];
         let mut frames = Vec::new();
         let mut keep = |frame: &[u8]| {
             frames.push(frame.to_vec());
             Ok::<_, ()>(())
         };
-        Records::from_iter([item]).frames(&mut keep).unwrap();
+        Records::from_iter([item]).send_frames(&mut keep).unwrap();
         frames.try_into().unwrap()
     }
 
     #[test]
     fn a_child_reads_what_the_reader_itself_reads() {
         const NAME: &str = "import::confined::tests::a_child_reads_what_the_reader_itself_reads";
-        allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS, &paper::PAPER]);
+        allod_platform::sandbox::start_children_as_test(NAME, &[&RECORDS, &paper::PAPER_JOB]);
         for bytes in [
             TABLE,
             EVENT,
@@ -224,7 +227,7 @@ mod tests {
 
         let event = read(EVENT, hints()).unwrap();
         assert!(
-            import::text_of(&event.records.get(0).fields, "from")
+            import::field_text(&event.records.get(0).fields, "from")
                 .unwrap()
                 .starts_with("2024-07-15T08:00")
         );
@@ -269,11 +272,11 @@ mod tests {
 
     #[test]
     fn a_child_cannot_have_its_file_tried_again() {
-        let lie = Err::<Encoded, _>(ImportError::Stopped {
+        let lie = Err::<EncodedImport, _>(ImportError::Stopped {
             file: String::new(),
             why: Stopped::NotStarted,
         });
-        let stream = RECORDS.replay(&sent(&[&serde_json::to_vec(&lie).unwrap()]), TABLE);
+        let stream = RECORDS.replay(&encode_frames(&[&serde_json::to_vec(&lie).unwrap()]), TABLE);
         assert_eq!(receive(stream, TABLE.len()), Err(Stopped::Output));
     }
 }

@@ -5,14 +5,13 @@
 //! number formats, and sign convention. Each skipped line is reported with its reason.
 //!
 //! Anything ambiguous is guessed, so that there is a preview to show, but a table with a guess is
-//! not imported. The error describes the guess ([`understood::Understood`]), and a
+//! not imported. The error describes the guess ([`preview::Understood`]), and a
 //! [`map::TableMap`] is the person's answer.
 //!
 //! The text is read twice: first to classify the columns, then to convert the rows. `table` holds
 //! the state of one table. `roles`, `readings`, `skipping`, `signs` and `preview` are the steps
 //! that work on it, and the other modules don't know it.
 
-mod aside;
 mod balance;
 mod columns;
 mod drafts;
@@ -23,37 +22,38 @@ pub(crate) mod map;
 pub(crate) mod memory;
 pub(crate) mod meter;
 mod money;
+pub(crate) mod preview;
 mod readings;
 mod roles;
 mod rows;
 mod signs;
+mod skipping;
 mod table;
-pub(crate) mod understood;
 
 use allod_protocol::model::{path::Kind, schema::Schema};
 use csv::StringRecord;
 
 use self::{
-    columns::{Columns, is_money},
+    columns::{Columns, is_payment_schema},
     drafts::RowDrafts,
     entries::Entries,
-    header::{Head, Known, is_value, most_common},
-    identity::take_settled,
+    header::{KnownTitles, Layout, is_value, most_common_width},
+    identity::collect_records,
     map::{TableMap, Topic, plain_title},
-    memory::shape,
+    memory::titles_digest,
     meter::Readings,
-    money::Amounts,
-    rows::{Row, Rows, SEPARATORS, filled, with_plain_line_ends},
-    table::{Above, Table},
+    money::AmountColumns,
+    rows::{Row, Rows, SEPARATORS, filled_width, normalise_line_ends},
+    table::{Preamble, Table},
 };
 use super::{
-    Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason,
+    Collector, EncodedImport, Format, Hints, ImportError, Notes, Position, Reason,
     limits::{COLUMNS_MAX, HEADER_SEARCH_LINES, RECORDS_MAX},
     text::decode,
 };
 
 /// The replacement for a character that could not be decoded.
-const BROKEN: char = '\u{fffd}';
+const REPLACEMENT_CHARACTER: char = '\u{fffd}';
 
 /// The number of leading rows by which the columns are compared with each other.
 const SAMPLE_ROWS: usize = 200;
@@ -61,27 +61,27 @@ const SAMPLE_ROWS: usize = 200;
 /// Whether this looks like a table: its lines have the same number of cells, or one of them names
 /// known columns.
 pub(super) fn recognises(text: &str) -> bool {
-    let text = &*with_plain_line_ends(text);
-    let separator = header::separator(text, &SEPARATORS);
+    let text = &*normalise_line_ends(text);
+    let separator = header::detect_separator(text, &SEPARATORS);
     let widths: Vec<_> = Rows::new(text, separator)
         .take(HEADER_SEARCH_LINES)
         .map(|row| row.cells.len())
         .collect();
     let is_even =
         widths.len() >= 2 && widths[0] > 1 && widths.iter().all(|width| *width == widths[0]);
-    is_even || header::kind(text, &SEPARATORS).is_some()
+    is_even || header::detect_kind(text, &SEPARATORS).is_some()
 }
 
 /// The non-empty rows and their line numbers, for readers of a fixed layout. Rows with an unclosed
 /// quote are reported and skipped.
-pub(super) fn sound_rows(
+pub(super) fn read_rows(
     bytes: &[u8],
     separator: char,
     entries: &mut Entries,
 ) -> Vec<(u64, StringRecord)> {
     let mut rows = Vec::new();
-    for row in Rows::new(&with_plain_line_ends(&decode(bytes).0), separator)
-        .filter(|row| filled(&row.cells) > 0)
+    for row in Rows::new(&normalise_line_ends(&decode(bytes).0), separator)
+        .filter(|row| filled_width(&row.cells) > 0)
     {
         match row.open_quote {
             Some(reason) => entries.skip(row.line, reason),
@@ -97,25 +97,25 @@ pub(super) fn sound_rows(
 
 /// Reads a comma-separated table. Returns its titles as field names, and the rows that are not too
 /// wide for them.
-pub(super) fn titled_rows(
+pub(super) fn read_titled_rows(
     bytes: &[u8],
     entries: &mut Entries,
 ) -> (Vec<String>, Vec<(u64, StringRecord)>) {
-    let mut rows = sound_rows(bytes, ',', entries).into_iter();
+    let mut rows = read_rows(bytes, ',', entries).into_iter();
     let (_, header) = rows.next().unwrap_or_default();
     let titles: Vec<_> = header
         .iter()
         .take(COLUMNS_MAX)
-        .map(super::field_name)
+        .map(super::derive_field_name)
         .collect();
 
     let (rows, too_wide): (Vec<_>, Vec<_>) =
-        rows.partition(|(_, cells)| filled(cells) <= titles.len());
+        rows.partition(|(_, cells)| filled_width(cells) <= titles.len());
     for (line, cells) in too_wide {
         entries.skip(
             line,
             Reason::OtherWidth {
-                cells: filled(&cells) as u64,
+                cells: filled_width(&cells) as u64,
                 columns: titles.len() as u64,
             },
         );
@@ -128,10 +128,10 @@ pub(super) fn titled_rows(
 /// # Errors
 /// [`ImportError::Unsure`] if anything had to be guessed. Other errors if the table has no header
 /// or kind, lacks a column that the map names, or exceeds a limit.
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let (text, encoding) = decode(bytes);
-    let text = with_plain_line_ends(&text);
-    let (mut separators, text, first_line) = match named_separator(&text) {
+    let text = normalise_line_ends(&text);
+    let (mut separators, text, first_line) = match parse_separator_line(&text) {
         Some((separator, rest)) => (vec![separator], rest, 2),
         None => (SEPARATORS.to_vec(), &*text, 1),
     };
@@ -142,12 +142,12 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     let requested_kind = hints.kind.cloned().or_else(|| hints.map?.kind.clone());
     let likely_kind = requested_kind
         .clone()
-        .or_else(|| header::kind(text, &separators));
-    let Head {
+        .or_else(|| header::detect_kind(text, &separators));
+    let Layout {
         separator,
-        at,
+        header_index: at,
         mut map,
-    } = header::find(text, first_line, &separators, likely_kind.as_ref(), hints)?;
+    } = header::find_layout(text, first_line, &separators, likely_kind.as_ref(), hints)?;
     let source = Source {
         text,
         separator,
@@ -156,7 +156,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     };
     let has_header = at.is_some();
 
-    let mut collected = Collected::of(bytes);
+    let mut collected = Collector::for_file(bytes);
     let notes = Notes {
         encoding: encoding.name(),
         separator: Some(separator),
@@ -178,9 +178,9 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         map = find_remembered_map(hints, &layout, &columns, &sample);
     }
     let is_remembered = map.is_some() && hints.map.is_none();
-    let (kind, is_guessed) = kind_of(requested_kind, likely_kind, map.as_ref(), &columns)?;
-    if !has_header && map.is_none() && !Schema::of(&kind).is_some_and(is_money) {
-        return Err(no_header(&first_row));
+    let (kind, is_guessed) = decide_kind(requested_kind, likely_kind, map.as_ref(), &columns)?;
+    if !has_header && map.is_none() && !Schema::for_kind(&kind).is_some_and(is_payment_schema) {
+        return Err(no_header_error(&first_row));
     }
 
     let may_be_payments = columns.may_be_payments(None);
@@ -205,17 +205,17 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     let has_readings = readings.is_some();
     source.report_uncounted_columns(&table, &mut collected);
     let mut drafts = source.draft_rows(&table, row_count, readings, &mut collected)?;
-    let shape = table.settle_amounts(&mut drafts, &layout, &mut collected);
-    if table.is_money() {
-        doubt_unread(&mut table, &drafts, &collected, may_be_payments);
+    let shape = table.decide_amounts(&mut drafts, &layout, &mut collected);
+    if table.holds_payments() {
+        mark_unparsed_as_unsure(&mut table, &drafts, &collected, may_be_payments);
     }
 
-    let preview = table.understood(&drafts);
+    let preview = table.preview(&drafts);
     if !preview.unsure.is_empty() {
         return Err(ImportError::Unsure(Box::new(preview)));
     }
 
-    take_settled(&kind, drafts, &mut collected)?;
+    collect_records(&kind, drafts, &mut collected)?;
     source.report_undecodable_lines(&mut collected);
     collected
         .skipped
@@ -224,13 +224,14 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             _ => u64::MAX,
         });
 
-    let shows_preview = table.is_money() || has_readings || is_remembered || hints.map.is_some();
+    let shows_preview =
+        table.holds_payments() || has_readings || is_remembered || hints.map.is_some();
     let notes = Notes {
-        columns: table.into_names(),
+        columns: table.into_field_names(),
         table: shows_preview.then_some(preview),
         ..notes
     };
-    Ok(Encoded {
+    Ok(EncodedImport {
         shape: Some(shape),
         ..collected.finish(Format::Csv, notes)
     })
@@ -273,11 +274,11 @@ impl<'t> Source<'t> {
     }
 
     /// Reads the lines above the header, and reports them as skipped.
-    fn read_preamble(&self, collected: &mut Collected) -> Above {
-        let mut preamble = Above::default();
+    fn read_preamble(&self, collected: &mut Collector) -> Preamble {
+        let mut preamble = Preamble::default();
         for row in self.rows().take(self.header_index.unwrap_or_default()) {
-            preamble.read(&row.cells);
-            collected.skip(row.place(), Reason::AboveHeader {});
+            preamble.read_line(&row.cells);
+            collected.skip(row.position(), Reason::AboveHeader {});
         }
         preamble
     }
@@ -287,17 +288,17 @@ impl<'t> Source<'t> {
         let widths: Vec<_> = self
             .body()
             .take(HEADER_SEARCH_LINES)
-            .map(|row| filled(&row.cells))
+            .map(|row| filled_width(&row.cells))
             .collect();
 
         // A single row that is too wide has a separator in a text. If most rows are, the last
         // columns have no title.
         let too_wide = widths.iter().filter(|width| **width > titles.len()).count();
         let (width, used) = if too_wide * 2 > widths.len() {
-            let width = most_common(&widths).max(titles.len());
+            let width = most_common_width(&widths).max(titles.len());
             (width, width)
         } else {
-            (titles.len(), filled(titles))
+            (titles.len(), filled_width(titles))
         };
 
         if used > COLUMNS_MAX {
@@ -310,11 +311,11 @@ impl<'t> Source<'t> {
     fn survey(
         &self,
         kind: Option<&Kind>,
-        collected: &mut Collected,
+        collected: &mut Collector,
     ) -> Result<ColumnSurvey, ImportError> {
         let has_header = self.header_index.is_some();
         let titles = self.header().map(|row| row.cells).unwrap_or_default();
-        let known_titles = Known::of(kind);
+        let known_titles = KnownTitles::for_kind(kind);
         let mut columns = Columns::new(&titles, self.count_columns(&titles)?);
         let mut sample = Vec::new();
         let mut row_count = 0;
@@ -323,12 +324,12 @@ impl<'t> Source<'t> {
             let repeats_header = row.cells.iter().eq(&titles);
             if has_header && known_titles.is_header(&row.cells) && !repeats_header {
                 let last_line = self.first_line - 1 + self.text.lines().count() as u64;
-                collected.skip(row.place(), Reason::OtherTable { last_line });
+                collected.skip(row.position(), Reason::OtherTable { last_line });
                 break;
             }
 
             row_count += 1;
-            if row.open_quote.is_none() && filled(&row.cells) > 0 && !repeats_header {
+            if row.open_quote.is_none() && filled_width(&row.cells) > 0 && !repeats_header {
                 columns.observe(&row.cells);
                 if sample.len() < SAMPLE_ROWS {
                     sample.push(row.cells);
@@ -338,9 +339,9 @@ impl<'t> Source<'t> {
         columns.drop_empty();
 
         let layout = if has_header {
-            shape(&titles.iter().map(plain_title).collect::<Vec<_>>())
+            titles_digest(&titles.iter().map(plain_title).collect::<Vec<_>>())
         } else {
-            columns.layout(self.separator, &sample)
+            columns.layout_digest(self.separator, &sample)
         };
         Ok(ColumnSurvey {
             columns,
@@ -351,7 +352,7 @@ impl<'t> Source<'t> {
     }
 
     /// Reports the columns of a meter's table that may hold readings, but are not imported as such.
-    fn report_uncounted_columns(&self, table: &Table<'_>, collected: &mut Collected) {
+    fn report_uncounted_columns(&self, table: &Table<'_>, collected: &mut Collector) {
         let Some(meter) = &table.meter else { return };
         for index in &meter.uncounted {
             let line = self.header().map_or(self.first_line, |row| row.line);
@@ -367,21 +368,23 @@ impl<'t> Source<'t> {
         table: &Table<'_>,
         row_count: usize,
         mut readings: Option<Readings>,
-        collected: &mut Collected,
+        collected: &mut Collector,
     ) -> Result<RowDrafts, ImportError> {
         let widths: Vec<_> = table.sample.iter().map(StringRecord::len).collect();
-        let usual_width = most_common(&widths);
+        let usual_width = most_common_width(&widths);
         // A statement without titles may begin and end with a short line that gives its balance.
-        let may_have_balances = self.header_index.is_none() && table.money.is_some();
+        let may_have_balances = self.header_index.is_none() && table.amount_reader.is_some();
         let mut follows_header = self.header_index.is_some();
         let mut drafts = RowDrafts::default();
 
         for (index, row) in self.body().take(row_count).enumerate() {
-            if row.open_quote.is_none() && filled(&row.cells) == 0 {
+            if row.open_quote.is_none() && filled_width(&row.cells) == 0 {
                 continue;
             }
 
-            let day = table.when.and_then(|column| table.day(&row.cells, column));
+            let day = table
+                .date_column
+                .and_then(|column| table.parse_day(&row.cells, column));
             let day = day.as_deref();
             let is_at_either_end = index == 0 || index + 1 == row_count;
             let is_balance_line =
@@ -389,7 +392,7 @@ impl<'t> Source<'t> {
             let skip_reason = row
                 .open_quote
                 .clone()
-                .or_else(|| table.aside(&row.cells, day, follows_header))
+                .or_else(|| table.skip_reason(&row.cells, day, follows_header))
                 .or(is_balance_line.then_some(Reason::ShortEnd {}));
             let row_readings = readings
                 .as_mut()
@@ -397,12 +400,12 @@ impl<'t> Source<'t> {
 
             match (skip_reason, row_readings) {
                 (Some(reason), _) | (None, Some(Err(reason))) => {
-                    collected.skip(row.place(), reason)
+                    collected.skip(row.position(), reason)
                 }
-                (None, None) => table.draft(&row, day, None, &mut drafts, collected),
+                (None, None) => table.push_draft(&row, day, None, &mut drafts, collected),
                 (None, Some(Ok(row_readings))) => {
                     for reading in &row_readings {
-                        table.draft(&row, day, Some(reading), &mut drafts, collected);
+                        table.push_draft(&row, day, Some(reading), &mut drafts, collected);
                     }
                 }
             }
@@ -415,9 +418,9 @@ impl<'t> Source<'t> {
         Ok(drafts)
     }
 
-    fn report_undecodable_lines(&self, collected: &mut Collected) {
+    fn report_undecodable_lines(&self, collected: &mut Collector) {
         for (number, line) in (self.first_line..).zip(self.text.lines()) {
-            if line.contains(BROKEN) {
+            if line.contains(REPLACEMENT_CHARACTER) {
                 collected.skip(Position::Line(number), Reason::BrokenLetter {});
             }
         }
@@ -432,14 +435,14 @@ fn find_remembered_map(
     columns: &Columns,
     sample: &[StringRecord],
 ) -> Option<TableMap> {
-    let map = hints.maps?.of(layout)?;
+    let map = hints.maps?.get(layout)?;
     let is_for_kind = hints.kind.is_none() || map.kind.as_ref() == hints.kind;
-    (is_for_kind && !is_disproved(map, columns, sample)).then(|| map.clone())
+    (is_for_kind && !is_contradicted_by_balance(map, columns, sample)).then(|| map.clone())
 }
 
 /// The kind of the rows, and whether it is a guess. A table with days and numbers may be payments,
 /// whatever its titles.
-fn kind_of(
+fn decide_kind(
     requested: Option<Kind>,
     by_titles: Option<Kind>,
     map: Option<&TableMap>,
@@ -454,7 +457,7 @@ fn kind_of(
         .is_none_or(|kind| kind.as_str() == "contact");
     let has_amounts = map.is_some_and(TableMap::has_amounts);
     if is_undecided
-        && (has_amounts || columns.may_be_payments(by_titles.as_ref().and_then(Schema::of)))
+        && (has_amounts || columns.may_be_payments(by_titles.as_ref().and_then(Schema::for_kind)))
         && let Ok(payments) = Kind::parse("transaction")
     {
         return Ok((payments, !has_amounts));
@@ -469,23 +472,23 @@ fn kind_of(
 
 /// Whether the running balance shows that the amounts are not where the map says, as in another
 /// bank's table.
-fn is_disproved(map: &TableMap, columns: &Columns, sample: &[StringRecord]) -> bool {
-    let mapped_index = |field: &str| columns.mapped(map.column(field)?).ok();
-    roles::proven(columns, sample).is_some_and(|(amounts, _)| match amounts {
-        Amounts::Together { amount, .. } => ["amount", "debit", "credit"]
+fn is_contradicted_by_balance(map: &TableMap, columns: &Columns, sample: &[StringRecord]) -> bool {
+    let mapped_index = |field: &str| columns.resolve(map.column(field)?).ok();
+    roles::find_by_running_balance(columns, sample).is_some_and(|(amounts, _)| match amounts {
+        AmountColumns::Single { amount, .. } => ["amount", "debit", "credit"]
             .iter()
             .all(|field| mapped_index(field) != Some(amount)),
-        Amounts::Apart { debit, credit } => ![(debit, credit), (credit, debit)]
+        AmountColumns::Split { debit, credit } => ![(debit, credit), (credit, debit)]
             .contains(&(mapped_index("debit"), mapped_index("credit"))),
     })
 }
 
 /// Marks the date or the amount as unsure if most rows lack it, even if a title or a map names its
 /// column.
-fn doubt_unread(
+fn mark_unparsed_as_unsure(
     table: &mut Table<'_>,
     drafts: &RowDrafts,
-    collected: &Collected,
+    collected: &Collector,
     may_be_payments: bool,
 ) {
     let count_skipped = |reason: Reason| {
@@ -505,7 +508,7 @@ fn doubt_unread(
         without_amount += usize::from(draft.amount.is_none());
     }
 
-    if table.when.is_none()
+    if table.date_column.is_none()
         || without_day * 2 > drafts.len()
         || (is_unexpectedly_empty && skipped_without_amount == 0)
     {
@@ -523,14 +526,14 @@ fn doubt_unread(
 }
 
 /// Parses a first line such as `sep=;`, which spreadsheets write.
-fn named_separator(text: &str) -> Option<(char, &str)> {
+fn parse_separator_line(text: &str) -> Option<(char, &str)> {
     let rest = text.strip_prefix("sep=")?;
     let separator = rest.chars().next().filter(char::is_ascii)?;
     let (end, rest) = rest[1..].split_once('\n')?;
     end.trim().is_empty().then_some((separator, rest))
 }
 
-fn no_header(first: &Row) -> ImportError {
+fn no_header_error(first: &Row) -> ImportError {
     let cell = first
         .cells
         .iter()

@@ -4,13 +4,15 @@ use std::{io::Cursor, path::Path};
 
 use zip::ZipArchive;
 
-use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, paper, signature::signature, text, vcard};
+use super::{
+    Format, LooksLike, limits::SNIFF_MAX_BYTES, paper, signature::detect_signature, text, vcard,
+};
 
 /// The part that makes a ZIP archive a workbook.
 pub(super) const WORKBOOK: &str = "xl/workbook.xml";
 
 /// Returns a file's format, or its apparent type if no reader supports it.
-pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
+pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
     if super::health::is_condensed(bytes) {
         return Ok(Format::AppleHealth);
     }
@@ -23,17 +25,17 @@ pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
         return Err(LooksLike::Mail);
     }
 
-    match signature(bytes) {
+    match detect_signature(bytes) {
         Some(LooksLike::Zip) if is_workbook(bytes) => return Ok(Format::Xlsx),
         Some(known) => return Err(known),
         None => {}
     }
 
-    let sample = sample(bytes);
+    let sample = text_sample(bytes);
     let first = sample.trim_start();
     match (
         Format::ALL.iter().find(|format| format.recognises(first)),
-        prefix(first),
+        detect_by_prefix(first),
     ) {
         // A web page may hold a table.
         (_, Some(known @ LooksLike::Mail)) | (None | Some(Format::Csv), Some(known)) => {
@@ -57,12 +59,14 @@ pub(super) fn format(bytes: &[u8], name: &str) -> Result<Format, LooksLike> {
 }
 
 /// Describes a file of this format that contains no records.
-pub(super) fn empty_handed(bytes: &[u8], format: Format) -> LooksLike {
-    if let Some(known) = signature(bytes).or_else(|| prefix(sample(bytes).trim_start())) {
+pub(super) fn describe_empty_file(bytes: &[u8], format: Format) -> LooksLike {
+    if let Some(known) =
+        detect_signature(bytes).or_else(|| detect_by_prefix(text_sample(bytes).trim_start()))
+    {
         return known;
     }
     match format {
-        Format::VCard if vcard::recognises(&sample(bytes)) => LooksLike::CutCards,
+        Format::VCard if vcard::recognises(&text_sample(bytes)) => LooksLike::CutCards,
         Format::VCard => LooksLike::NoCards,
         Format::Csv => LooksLike::NoRows,
         Format::Json => LooksLike::NoObjects,
@@ -72,9 +76,9 @@ pub(super) fn empty_handed(bytes: &[u8], format: Format) -> LooksLike {
 
 /// The beginning of the text, up to the end of a line. XML may be one long line after its
 /// declaration.
-fn sample(bytes: &[u8]) -> String {
+fn text_sample(bytes: &[u8]) -> String {
     let mut head = &bytes[..bytes.len().min(SNIFF_MAX_BYTES)];
-    let (encoding, _) = text::encoding(bytes);
+    let (encoding, _) = text::detect_encoding(bytes);
     if head.len() < bytes.len()
         && encoding.is_ascii_compatible()
         && !head
@@ -97,7 +101,7 @@ fn sample(bytes: &[u8]) -> String {
     text.trim_start_matches('\u{feff}').to_owned()
 }
 
-fn prefix(text: &str) -> Option<LooksLike> {
+fn detect_by_prefix(text: &str) -> Option<LooksLike> {
     const KNOWN: [(&str, LooksLike); 2] =
         [("ALLOD:", LooksLike::Invitation), ("<", LooksLike::Markup)];
     if text.starts_with("From ") && text.contains("\nFrom:") {
@@ -123,7 +127,7 @@ pub(super) fn is_workbook(bytes: &[u8]) -> bool {
 pub(super) fn is_health_export(beginning: &[u8], name: &str) -> bool {
     let beginning = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
     super::health::may_be_export(beginning, name)
-        && format(beginning, "") == Ok(Format::AppleHealth)
+        && detect_format(beginning, "") == Ok(Format::AppleHealth)
 }
 
 #[cfg(test)]
@@ -133,25 +137,28 @@ mod tests {
     #[test]
     fn content_comes_before_the_name() {
         assert_eq!(
-            format(b"BEGIN:VCARD\r\nEND:VCARD\r\n", "contacts.csv"),
+            detect_format(b"BEGIN:VCARD\r\nEND:VCARD\r\n", "contacts.csv"),
             Ok(Format::VCard)
         );
-        assert_eq!(format(b"\n begin : vcard\n", "x"), Ok(Format::VCard));
+        assert_eq!(detect_format(b"\n begin : vcard\n", "x"), Ok(Format::VCard));
         assert_eq!(
-            format(b"\xEF\xBB\xBF[{\"a\":1}]", "x.txt"),
+            detect_format(b"\xEF\xBB\xBF[{\"a\":1}]", "x.txt"),
             Ok(Format::Json)
         );
-        assert_eq!(format(b"a;b\n1;2\n", "x.txt"), Ok(Format::Csv));
+        assert_eq!(detect_format(b"a;b\n1;2\n", "x.txt"), Ok(Format::Csv));
         assert_eq!(
-            format(b"b\0e\0g\0i\0n\0:\0v\0c\0a\0r\0d\0\n\0", ""),
+            detect_format(b"b\0e\0g\0i\0n\0:\0v\0c\0a\0r\0d\0\n\0", ""),
             Ok(Format::VCard)
         );
     }
 
     #[test]
     fn the_name_decides_where_the_content_does_not() {
-        assert_eq!(format(b"amount\n1\n2\n", "x.csv"), Ok(Format::Csv));
-        assert_eq!(format(b"amount\n1\n2\n", "x"), Err(LooksLike::PlainText));
+        assert_eq!(detect_format(b"amount\n1\n2\n", "x.csv"), Ok(Format::Csv));
+        assert_eq!(
+            detect_format(b"amount\n1\n2\n", "x"),
+            Err(LooksLike::PlainText)
+        );
     }
 
     #[test]
@@ -168,7 +175,7 @@ mod tests {
                 LooksLike::PlainText,
             ),
         ] {
-            assert_eq!(format(bytes, "file"), Err(what));
+            assert_eq!(detect_format(bytes, "file"), Err(what));
         }
     }
 }

@@ -10,33 +10,33 @@ use crate::json::Members;
 /// A digest in progress. Each part is prefixed with its length, so that the boundaries between
 /// cells count.
 #[derive(Default)]
-pub(super) struct Content(Sha256);
+pub(super) struct DigestBuilder(Sha256);
 
-impl Content {
-    pub(super) fn part(&mut self, bytes: &[u8]) {
+impl DigestBuilder {
+    pub(super) fn add_part(&mut self, bytes: &[u8]) {
         self.0.update((bytes.len() as u64).to_be_bytes());
         self.0.update(bytes);
     }
 
-    pub(super) fn json(&mut self, json: &serde_json::Value) {
+    pub(super) fn add_json(&mut self, json: &serde_json::Value) {
         match json {
             serde_json::Value::Array(items) => {
-                self.part(format!("[{}", items.len()).as_bytes());
-                items.iter().for_each(|item| self.json(item));
+                self.add_part(format!("[{}", items.len()).as_bytes());
+                items.iter().for_each(|item| self.add_json(item));
             }
-            serde_json::Value::Object(members) => self.members(members),
-            scalar => self.part(scalar.to_string().as_bytes()),
+            serde_json::Value::Object(members) => self.add_members(members),
+            scalar => self.add_part(scalar.to_string().as_bytes()),
         }
     }
 
     /// Adds the members of an object, sorted by name.
-    pub(super) fn members(&mut self, members: &Members) {
-        self.part(format!("{{{}", members.len()).as_bytes());
+    pub(super) fn add_members(&mut self, members: &Members) {
+        self.add_part(format!("{{{}", members.len()).as_bytes());
         let mut sorted: Vec<_> = members.iter().collect();
         sorted.sort_by_key(|(name, _)| *name);
         for (name, member) in sorted {
-            self.part(name.as_bytes());
-            self.json(member);
+            self.add_part(name.as_bytes());
+            self.add_json(member);
         }
     }
 
@@ -50,42 +50,42 @@ impl Content {
 pub(super) struct Digest(#[serde(with = "serde_bytes")] [u8; 32]);
 
 impl Digest {
-    pub(super) fn of(parts: impl IntoIterator<Item: AsRef<[u8]>>) -> Self {
-        let mut content = Content::default();
+    pub(super) fn from_parts(parts: impl IntoIterator<Item: AsRef<[u8]>>) -> Self {
+        let mut content = DigestBuilder::default();
         parts
             .into_iter()
-            .for_each(|part| content.part(part.as_ref()));
+            .for_each(|part| content.add_part(part.as_ref()));
         content.finish()
     }
 
     /// The first half, which sorts as the whole does.
-    pub(super) fn half(&self) -> Half {
-        Half(*self.0.first_chunk().expect("a digest has two halves"))
+    pub(super) fn half(&self) -> HalfDigest {
+        HalfDigest(*self.0.first_chunk().expect("a digest has two halves"))
     }
 
-    /// See [`Half::short`].
-    pub(super) fn short(&self) -> String {
+    /// See [`HalfDigest::short`].
+    pub(super) fn short_hex(&self) -> String {
         self.half().short().to_string()
     }
 }
 
 /// The first 16 bytes of a digest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Half([u8; 16]);
+pub(super) struct HalfDigest([u8; 16]);
 
-impl Half {
+impl HalfDigest {
     /// The first twelve hex digits. With a million records of one day, one file in 560 has a
     /// collision, and the second record then gets a number.
-    pub(super) fn short(&self) -> Short {
-        Short(*self.0.first_chunk().expect("half a digest has six bytes"))
+    pub(super) fn short(&self) -> ShortDigest {
+        ShortDigest(*self.0.first_chunk().expect("half a digest has six bytes"))
     }
 }
 
 /// The first six bytes of a digest. It is shown in hex.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Short([u8; 6]);
+pub(super) struct ShortDigest([u8; 6]);
 
-impl fmt::Display for Short {
+impl fmt::Display for ShortDigest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(data_encoding::HEXLOWER.encode_mut_str(&self.0, &mut [0; 12]))
     }

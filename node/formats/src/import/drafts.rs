@@ -14,15 +14,15 @@ use allod_protocol::model::{
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use super::{
-    Collected, Identity, ImportError, ImportItem, Position, Reason,
+    Collector, ImportError, ImportItem, Position, Reason, RecordIdentity,
     digest::Digest,
+    field_text,
     limits::RECORDS_MAX,
-    names::{Ids, first_day, slug},
-    text_of,
+    names::{IdAllocator, first_day, slug},
 };
 
 /// The fields that distinguish people with the same name, best first.
-const TELLING: [&str; 6] = [
+const DISTINGUISHING_FIELDS: [&str; 6] = [
     "email",
     "phone",
     "birthday",
@@ -34,29 +34,29 @@ const TELLING: [&str; 6] = [
 /// code.
 pub(super) const PHONE_DIGITS: usize = 7;
 /// Metadata of the exporting program, which changes even if the record does not.
-const WRITERS_OWN: [&str; 3] = ["vcard_version", "prodid", "revised"];
+const EXPORTER_FIELDS: [&str; 3] = ["vcard_version", "prodid", "revised"];
 /// The most names among the versions of one card. An identifier with more names belongs to several
 /// people.
-const NAMES_OF_ONE_MAX: usize = 3;
+const NAMES_PER_PERSON_MAX: usize = 3;
 const UUID_BYTES: usize = 36;
 
 /// A record without an id.
 pub(super) struct Draft {
     pub(super) fields: Vec<(FieldName, Value)>,
-    /// The identifier that the source gave it, as in [`Identity::given`].
-    pub(super) given: Option<String>,
+    /// The identifier that the source gave it, as in [`RecordIdentity::source_id`].
+    pub(super) source_id: Option<String>,
     /// An identifier that is too short to be unique without the name.
-    pub(super) number: Option<String>,
+    pub(super) weak_id: Option<String>,
     pub(super) content: Digest,
-    pub(super) place: Position,
+    pub(super) position: Position,
 }
 
 impl Draft {
     /// The digits of the day or moment of its last revision, which sort by time. Empty if it names
     /// none.
-    fn revised(&self) -> String {
-        let written =
-            text_of(&self.fields, "revised").or_else(|| text_of(&self.fields, "revised_text"));
+    fn revision_digits(&self) -> String {
+        let written = field_text(&self.fields, "revised")
+            .or_else(|| field_text(&self.fields, "revised_text"));
         written
             .unwrap_or_default()
             .chars()
@@ -70,10 +70,10 @@ impl Draft {
     /// Under another name, a card must have been revised earlier and have something else in common
     /// with the newer one.
     fn is_version_of(&self, newest: &Self) -> bool {
-        let name = name_of(&self.fields);
-        let new_name = name_of(&newest.fields);
+        let name = normalised_name(&self.fields);
+        let new_name = normalised_name(&newest.fields);
         let is_uuid = self
-            .given
+            .source_id
             .as_ref()
             .is_some_and(|given| given.len() >= UUID_BYTES);
         let shares_word = || {
@@ -81,13 +81,13 @@ impl Draft {
                 .any(|word| new_name.split(' ').any(|other| other == word))
         };
         let shares_detail = || {
-            people(&self.fields, "")
+            person_identities(&self.fields, "")
                 .iter()
-                .any(|identity| people(&newest.fields, "").contains(identity))
+                .any(|identity| person_identities(&newest.fields, "").contains(identity))
         };
-        let is_earlier = || self.revised() < newest.revised();
+        let is_earlier = || self.revision_digits() < newest.revision_digits();
         (name == new_name && !name.is_empty())
-            || self.place == newest.place
+            || self.position == newest.position
             || (is_earlier() && (is_uuid || shares_word() || shares_detail()))
     }
 }
@@ -96,32 +96,32 @@ impl Draft {
 pub(super) struct Drafts<'k> {
     kind: &'k Kind,
     schema: Option<&'static Schema>,
-    all: Vec<Draft>,
+    drafts: Vec<Draft>,
 }
 
 impl<'k> Drafts<'k> {
-    pub(super) fn of(kind: &'k Kind) -> Self {
+    pub(super) fn new(kind: &'k Kind) -> Self {
         Self {
             kind,
-            schema: Schema::of(kind),
-            all: Vec::new(),
+            schema: Schema::for_kind(kind),
+            drafts: Vec::new(),
         }
     }
 
     pub(super) fn push(&mut self, draft: Draft) -> Result<(), ImportError> {
-        if self.all.len() >= RECORDS_MAX {
+        if self.drafts.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
         }
-        self.all.push(draft);
+        self.drafts.push(draft);
         Ok(())
     }
 
     /// Keeps the last revised version of each card, or else the last in the file, and lists the
     /// others as skipped.
-    pub(super) fn keep_newest(&mut self, collected: &mut Collected) {
+    pub(super) fn drop_older_versions(&mut self, collected: &mut Collector) {
         let mut by_source_id: HashMap<&str, Vec<(usize, &Draft)>> = HashMap::new();
-        for (index, draft) in self.all.iter().enumerate() {
-            if let Some(source_id) = &draft.given {
+        for (index, draft) in self.drafts.iter().enumerate() {
+            if let Some(source_id) = &draft.source_id {
                 by_source_id
                     .entry(source_id)
                     .or_default()
@@ -131,16 +131,19 @@ impl<'k> Drafts<'k> {
 
         let mut replaced_by = HashMap::new();
         for versions in by_source_id.values().filter(|versions| versions.len() > 1) {
-            let Some((_, newest)) = versions.iter().max_by_key(|(_, draft)| draft.revised()) else {
+            let Some((_, newest)) = versions
+                .iter()
+                .max_by_key(|(_, draft)| draft.revision_digits())
+            else {
                 continue;
             };
 
             let names: HashSet<String> = versions
                 .iter()
-                .map(|(_, draft)| name_of(&draft.fields))
+                .map(|(_, draft)| normalised_name(&draft.fields))
                 .collect();
-            if let Position::Line(line) = newest.place
-                && names.len() <= NAMES_OF_ONE_MAX
+            if let Position::Line(line) = newest.position
+                && names.len() <= NAMES_PER_PERSON_MAX
                 && versions
                     .iter()
                     .all(|(_, draft)| draft.is_version_of(newest))
@@ -153,59 +156,65 @@ impl<'k> Drafts<'k> {
             }
         }
 
-        for (index, draft) in std::mem::take(&mut self.all).into_iter().enumerate() {
+        for (index, draft) in std::mem::take(&mut self.drafts).into_iter().enumerate() {
             match replaced_by.remove(&index) {
                 Some(later_line) => {
-                    collected.skip(draft.place, Reason::OlderVersion { later_line })
+                    collected.skip(draft.position, Reason::OlderVersion { later_line })
                 }
-                None => self.all.push(draft),
+                None => self.drafts.push(draft),
             }
         }
     }
 
     /// Assigns the ids. Duplicates are skipped with the reason `duplicate_reason`.
-    pub(super) fn settle(
+    pub(super) fn collect_records(
         self,
         duplicate_reason: &Reason,
-        collected: &mut Collected,
+        collected: &mut Collector,
     ) -> Result<(), ImportError> {
-        let shared = shared_identifiers(&self.all);
+        let shared = shared_identifiers(&self.drafts);
         let mut counts: HashMap<Digest, usize> = HashMap::new();
-        let identities: Vec<Identity> = self
-            .all
+        let identities: Vec<RecordIdentity> = self
+            .drafts
             .iter()
             .map(|draft| {
                 let count = counts.entry(draft.content).or_insert(0);
                 *count += 1;
-                let given = draft.given.clone().filter(|given| !shared.contains(given));
-                Identity {
-                    given,
-                    likely: self.likely(draft, *count),
+                let given = draft
+                    .source_id
+                    .clone()
+                    .filter(|given| !shared.contains(given));
+                RecordIdentity {
+                    source_id: given,
+                    natural_keys: self.likely_identities(draft, *count),
                 }
             })
             .collect();
 
-        let mut order: Vec<usize> = (0..self.all.len()).collect();
+        let mut order: Vec<usize> = (0..self.drafts.len()).collect();
         order.sort_by_cached_key(|index| {
-            let Identity { given, likely } = &identities[*index];
+            let RecordIdentity {
+                source_id: given,
+                natural_keys: likely,
+            } = &identities[*index];
             (given.is_none(), given.clone(), likely.iter().min().cloned())
         });
-        let mut ids = Ids::default();
-        let mut assigned_ids = vec![None; self.all.len()];
+        let mut ids = IdAllocator::default();
+        let mut assigned_ids = vec![None; self.drafts.len()];
 
         for index in order {
             let Draft {
                 fields, content, ..
-            } = &self.all[index];
-            assigned_ids[index] = match self.plain_title(fields) {
-                Some(title) => Some(ids.numbered(title)),
-                None => ids.give(self.schema, fields, first_day(fields), *content),
+            } = &self.drafts[index];
+            assigned_ids[index] = match self.title_slug(fields) {
+                Some(title) => Some(ids.allocate_numbered(title)),
+                None => ids.allocate(self.schema, fields, first_day(fields), *content),
             };
         }
 
-        for ((draft, identity), id) in self.all.into_iter().zip(identities).zip(assigned_ids) {
+        for ((draft, identity), id) in self.drafts.into_iter().zip(identities).zip(assigned_ids) {
             let Some(id) = id else {
-                collected.skip(draft.place, duplicate_reason.clone());
+                collected.skip(draft.position, duplicate_reason.clone());
                 continue;
             };
 
@@ -213,34 +222,34 @@ impl<'k> Drafts<'k> {
                 kind: self.kind.clone(),
                 id,
             };
-            collected.take(
+            collected.add_record(
                 ImportItem {
                     record,
                     fields: draft.fields,
                     identity,
                     about: None,
                 },
-                draft.place,
+                draft.position,
             )?;
         }
         Ok(())
     }
 
     /// The slug of a record's name or title, for kinds without a schema.
-    fn plain_title(&self, fields: &[(FieldName, Value)]) -> Option<String> {
+    fn title_slug(&self, fields: &[(FieldName, Value)]) -> Option<String> {
         if self.schema.is_some() {
             return None;
         }
-        let title = text_of(fields, "name").or_else(|| text_of(fields, "title"))?;
+        let title = field_text(fields, "name").or_else(|| field_text(fields, "title"))?;
         slug(&title)
     }
 
     /// The identities by which a record can be recognised without an identifier. A name alone is
     /// never enough.
-    fn likely(&self, draft: &Draft, count: usize) -> Vec<String> {
-        let name = name_of(&draft.fields);
+    fn likely_identities(&self, draft: &Draft, count: usize) -> Vec<String> {
+        let name = normalised_name(&draft.fields);
         let mut likely: Vec<String> = draft
-            .number
+            .weak_id
             .iter()
             .map(|number| format!("{number}:{name}"))
             .collect();
@@ -248,10 +257,10 @@ impl<'k> Drafts<'k> {
             .schema
             .is_some_and(|schema| schema.kind.as_str() == "contact")
         {
-            likely.extend(people(&draft.fields, &name));
+            likely.extend(person_identities(&draft.fields, &name));
         }
         if likely.is_empty() {
-            likely.push(format!("content:{}:{count}", draft.content.short()));
+            likely.push(format!("content:{}:{count}", draft.content.short_hex()));
         }
         likely
     }
@@ -263,9 +272,11 @@ fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
     let mut owners: HashMap<&str, String> = HashMap::new();
     let mut shared = HashSet::new();
     for draft in drafts {
-        let Some(given) = &draft.given else { continue };
-        let owner = Some(name_of(&draft.fields)).filter(|name| !name.is_empty());
-        let owner = owner.unwrap_or_else(|| draft.content.short());
+        let Some(given) = &draft.source_id else {
+            continue;
+        };
+        let owner = Some(normalised_name(&draft.fields)).filter(|name| !name.is_empty());
+        let owner = owner.unwrap_or_else(|| draft.content.short_hex());
         if *owners.entry(given).or_insert_with(|| owner.clone()) != owner {
             shared.insert(given.clone());
         }
@@ -275,20 +286,20 @@ fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
 
 /// One identity for each combination of the name with an email address, a phone number or another
 /// distinguishing field.
-fn people(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
+fn person_identities(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
     let mut identities = Vec::new();
-    for distinguishing in TELLING {
+    for distinguishing in DISTINGUISHING_FIELDS {
         // A birthday, street or employer is used only if there is nothing better.
         if !identities.is_empty() && !matches!(distinguishing, "email" | "phone") {
             break;
         }
         for (_, value) in fields
             .iter()
-            .filter(|(field, _)| base(field.as_str()) == distinguishing)
+            .filter(|(field, _)| strip_field_number(field.as_str()) == distinguishing)
         {
             let value = value.to_string();
             let value = if distinguishing == "phone" {
-                digits(&value)
+                phone_digits(&value)
             } else {
                 value.trim().to_lowercase()
             };
@@ -304,14 +315,14 @@ fn people(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
 pub(super) fn joined_name(fields: &[(FieldName, Value)]) -> String {
     ["given_name", "family_name"]
         .iter()
-        .filter_map(|part| text_of(fields, part))
+        .filter_map(|part| field_text(fields, part))
         .collect::<Vec<_>>()
         .join(" ")
 }
 
 /// The words of a name in alphabetical order, so that `Novák, Jan` equals `Jan Novak`.
-pub(super) fn name_of(fields: &[(FieldName, Value)]) -> String {
-    let name = text_of(fields, "name")
+pub(super) fn normalised_name(fields: &[(FieldName, Value)]) -> String {
+    let name = field_text(fields, "name")
         .unwrap_or_else(|| joined_name(fields))
         .to_lowercase();
     let plain: String = name
@@ -328,7 +339,7 @@ pub(super) fn name_of(fields: &[(FieldName, Value)]) -> String {
 
 /// The last digits of a phone number without its extension, or an empty text if it has fewer than
 /// three.
-fn digits(number: &str) -> String {
+fn phone_digits(number: &str) -> String {
     let number = number.split([';', 'x', 'e']).next().unwrap_or_default();
     let digits: String = number
         .chars()
@@ -344,7 +355,7 @@ fn digits(number: &str) -> String {
 }
 
 /// Removes the number from a field name, so that `phone_2.label` becomes `phone.label`.
-fn base(name: &str) -> String {
+fn strip_field_number(name: &str) -> String {
     let (field, attribute) = name
         .split_once('.')
         .map_or((name, None), |(field, attribute)| (field, Some(attribute)));
@@ -363,14 +374,14 @@ fn base(name: &str) -> String {
 }
 
 /// A digest of these fields, whatever their order and numbers.
-pub(super) fn content_of(fields: &[(FieldName, Value)]) -> Digest {
-    let is_exporter_field = |name: &FieldName| WRITERS_OWN.contains(&name.as_str());
+pub(super) fn content_digest(fields: &[(FieldName, Value)]) -> Digest {
+    let is_exporter_field = |name: &FieldName| EXPORTER_FIELDS.contains(&name.as_str());
     let fields = fields.iter().filter(|(name, _)| !is_exporter_field(name));
     let mut parts: Vec<_> = fields
-        .map(|(name, value)| (base(name.as_str()), value.encode()))
+        .map(|(name, value)| (strip_field_number(name.as_str()), value.encode()))
         .collect();
     parts.sort_unstable();
-    Digest::of(
+    Digest::from_parts(
         parts
             .iter()
             .flat_map(|(name, value)| [name.as_bytes(), value]),
@@ -378,7 +389,7 @@ pub(super) fn content_of(fields: &[(FieldName, Value)]) -> Digest {
 }
 
 /// Normalises a UID. The prefix `urn:uuid:` and the case of a UUID are ignored.
-pub(super) fn uid(text: &str) -> String {
+pub(super) fn normalise_uid(text: &str) -> String {
     let text = text.trim();
     let bare = text
         .get(..9)

@@ -9,25 +9,25 @@
 use jiff::{SignedDuration, civil::Time};
 
 use super::{
-    Encoded, Format, Hints, ImportError, Reason,
-    cell_parsing::plain_number,
+    EncodedImport, Format, Hints, ImportError, Reason,
+    cell_parsing::parse_plain_number,
     csv::{self, entries::Entries},
-    power::{FrenchClock, SortOrder, local_time},
+    power::{FrenchClock, SortOrder, parse_local_time},
 };
 
 /// The intervals in minutes at which a meter may report. The usual one is last.
-const STEPS: [i64; 4] = [60, 10, 15, 30];
+const INTERVAL_MINUTES: [i64; 4] = [60, 10, 15, 30];
 /// How often an unusual interval must occur in a day to count. A stray row or a gap causes two.
-const STEP_SEEN_MIN: usize = 4;
+const OCCURRENCES_MIN: usize = 4;
 
 pub(super) fn recognises(text: &str) -> bool {
     text.contains(";Puissance atteinte (W)")
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let mut entries = Entries::of_readings(bytes);
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
+    let mut entries = Entries::for_readings(bytes);
     let mut clock = FrenchClock::new();
-    let rows = csv::sound_rows(bytes, ';', &mut entries);
+    let rows = csv::read_rows(bytes, ';', &mut entries);
     let rows: Vec<_> = rows
         .iter()
         .map(|(line, cells)| {
@@ -38,11 +38,11 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         })
         .collect();
 
-    for day_rows in rows.chunk_by(|_, (_, [first, ..])| local_time(first).is_none()) {
+    for day_rows in rows.chunk_by(|_, (_, [first, ..])| parse_local_time(first).is_none()) {
         let [(_, [day, ..]), readings @ ..] = day_rows else {
             continue;
         };
-        let Some(day) = local_time(day).map(|day| day.date()) else {
+        let Some(day) = parse_local_time(day).map(|day| day.date()) else {
             continue;
         };
 
@@ -50,7 +50,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             .iter()
             .filter_map(|(_, [time, ..])| time.parse().ok())
             .collect();
-        let minutes = step(&times);
+        let minutes = usual_interval(&times);
         let mut is_end_of_day = true;
         for (line, [time, power, quality]) in readings {
             let Ok(time) = time.parse::<Time>() else {
@@ -69,7 +69,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             } else {
                 day
             };
-            let end = clock.next(day.to_datetime(time), SortOrder::NewestFirst);
+            let end = clock.resolve(day.to_datetime(time), SortOrder::NewestFirst);
             let Some(start) =
                 end.and_then(|end| end.checked_sub(SignedDuration::from_mins(minutes)).ok())
             else {
@@ -77,8 +77,11 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 continue;
             };
 
-            let mut entry = clock.reading(*line, start, minutes, plain_number(power), 1);
-            entry.text("direction", "drawn").text("quality", quality);
+            let mut entry =
+                clock.interval_entry(*line, start, minutes, parse_plain_number(power), 1);
+            entry
+                .add_text("direction", "drawn")
+                .add_text("quality", quality);
             entries.push(entry)?;
         }
     }
@@ -86,19 +89,19 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 }
 
 /// The most frequent interval in minutes between the times of one day.
-fn step(times: &[Time]) -> i64 {
+fn usual_interval(times: &[Time]) -> i64 {
     let occurrences = |minutes: i64| {
         let count = times
             .windows(2)
             .filter(|pair| pair[0].duration_since(pair[1]).as_secs().abs() == minutes * 60)
             .count();
-        if minutes == 30 || count >= STEP_SEEN_MIN {
+        if minutes == 30 || count >= OCCURRENCES_MIN {
             count
         } else {
             0
         }
     };
-    STEPS
+    INTERVAL_MINUTES
         .into_iter()
         .max_by_key(|minutes| occurrences(*minutes))
         .unwrap_or(30)

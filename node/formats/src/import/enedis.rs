@@ -9,27 +9,27 @@ use allod_protocol::model::value::Date;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{
-    Encoded, Format, Hints, ImportError, Reason,
-    cell_parsing::plain_number,
+    EncodedImport, Format, Hints, ImportError, Reason,
+    cell_parsing::parse_plain_number,
     csv::{self, entries::Entries},
-    power::{FrenchClock, SortOrder, electricity, local_time},
+    power::{FrenchClock, SortOrder, electricity_entry, parse_local_time},
 };
 
-const DAYS: [&str; 2] = ["Date", "Valeur (en kWh)"];
-const INTERVALS: [&str; 3] = ["Début", "Fin", "Valeur (en kW)"];
+const DAILY_TITLES: [&str; 2] = ["Date", "Valeur (en kWh)"];
+const INTERVAL_TITLES: [&str; 3] = ["Début", "Fin", "Valeur (en kW)"];
 /// The titles of the older table. Each time there has its offset, and is the end of its interval.
-const OLD: [&str; 2] = ["Horodate", "Valeur"];
+const LEGACY_TITLES: [&str; 2] = ["Horodate", "Valeur"];
 const METER_DIGITS: usize = 14;
 
 pub(super) fn recognises(text: &str) -> bool {
-    text.contains(&DAYS.join(";"))
-        || text.contains(&INTERVALS.join(";"))
+    text.contains(&DAILY_TITLES.join(";"))
+        || text.contains(&INTERVAL_TITLES.join(";"))
         || (text.starts_with("Identifiant PRM") && text.contains("Courbe de charge"))
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let mut entries = Entries::of_readings(bytes);
-    let rows = csv::sound_rows(bytes, ';', &mut entries);
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
+    let mut entries = Entries::for_readings(bytes);
+    let rows = csv::read_rows(bytes, ';', &mut entries);
     let rows = rows.iter().map(|(line, cells)| {
         (
             *line,
@@ -43,7 +43,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     let rows: Vec<(u64, Vec<&str>)> = rows.collect();
 
     let is_header = |cells: &[&str]| {
-        [&DAYS[..], &INTERVALS, &OLD]
+        [&DAILY_TITLES[..], &INTERVAL_TITLES, &LEGACY_TITLES]
             .iter()
             .any(|titles| cells.starts_with(titles))
     };
@@ -67,34 +67,35 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
 
     for (index, (line, cells)) in rows.iter().enumerate() {
         let cell = |index: usize| cells.get(index).copied().unwrap_or_default();
-        let mut entry = if header.starts_with(&DAYS) {
-            let mut entry = electricity(
+        let mut entry = if header.starts_with(&DAILY_TITLES) {
+            let mut entry = electricity_entry(
                 *line,
-                local_time(cell(0)).and_then(|time| Date::parse(&time.date().to_string())),
+                parse_local_time(cell(0)).and_then(|time| Date::parse(&time.date().to_string())),
             );
-            entry.number("amount", plain_number(cell(1)));
+            entry.add_number("amount", parse_plain_number(cell(1)));
             entry
-        } else if let Some((start, minutes)) = ending_at(rows, index)
-            && header.starts_with(&OLD)
+        } else if let Some((start, minutes)) = interval_ending_at(rows, index)
+            && header.starts_with(&LEGACY_TITLES)
         {
-            clock.reading(*line, start, minutes, plain_number(cell(1)), 1)
-        } else if let Some((start, end)) = local_time(cell(0)).zip(local_time(cell(1))) {
+            clock.interval_entry(*line, start, minutes, parse_plain_number(cell(1)), 1)
+        } else if let Some((start, end)) = parse_local_time(cell(0)).zip(parse_local_time(cell(1)))
+        {
             // An interval is at most an hour long, so any further hours come from a daylight saving
             // change.
             let minutes = (end.duration_since(start).as_mins() - 1).rem_euclid(60) + 1;
-            let Some(start) = clock.next(start, SortOrder::OldestFirst) else {
+            let Some(start) = clock.resolve(start, SortOrder::OldestFirst) else {
                 entries.skip(*line, Reason::SameRow {});
                 continue;
             };
-            clock.reading(*line, start, minutes, plain_number(cell(2)), 1_000)
+            clock.interval_entry(*line, start, minutes, parse_plain_number(cell(2)), 1_000)
         } else {
             entries.skip(*line, Reason::NoDay {});
             continue;
         };
 
         entry
-            .text("meter", meter.unwrap_or_default())
-            .text("direction", if is_fed_in { "fed in" } else { "drawn" });
+            .add_text("meter", meter.unwrap_or_default())
+            .add_text("direction", if is_fed_in { "fed in" } else { "drawn" });
         entries.push(entry)?;
     }
     entries.finish(Format::Enedis)
@@ -102,7 +103,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
 
 /// Start and minutes of the interval that ends with this row. It is as long as the step from the
 /// row before, or else to the next one.
-fn ending_at(rows: &[(u64, Vec<&str>)], index: usize) -> Option<(Timestamp, i64)> {
+fn interval_ending_at(rows: &[(u64, Vec<&str>)], index: usize) -> Option<(Timestamp, i64)> {
     let end = |index: usize| rows.get(index)?.1.first()?.parse::<Timestamp>().ok();
     let step = |to: usize| Some(end(to)?.duration_since(end(to.checked_sub(1)?)?).as_mins());
     let minutes = [step(index), step(index + 1)]

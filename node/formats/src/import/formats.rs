@@ -7,7 +7,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Encoded, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts,
+    EncodedImport, Hints, ImportError, amazon, calendar, camt, csv, edf, enedis, google_contacts,
     green_button, health, json, mt940, ofx, paper, qif, vcard, xlsx,
 };
 
@@ -41,7 +41,7 @@ macro_rules! formats {
                 self,
                 bytes: &[u8],
                 hints: &Hints<'_>,
-            ) -> Result<Encoded, ImportError> {
+            ) -> Result<EncodedImport, ImportError> {
                 match self { $( Self::$name => $read(bytes, hints), )* }
             }
         }
@@ -108,7 +108,7 @@ impl Format {
 
     /// Whether such a file becomes one `document`, whose original is kept.
     #[must_use]
-    pub const fn is_paper(self) -> bool {
+    pub const fn is_document(self) -> bool {
         matches!(self, Self::Pdf | Self::Cii | Self::Ubl)
     }
 

@@ -11,15 +11,15 @@ use allod_protocol::model::{
 };
 
 use super::{
-    Encoded, Format, Hints, ImportError,
+    EncodedImport, Format, Hints, ImportError,
     csv::{
         self,
         entries::{Entries, Entry},
     },
-    names::Naming,
+    names::FieldNamer,
 };
 
-const BETWEEN: &str = " ::: ";
+const VALUE_SEPARATOR: &str = " ::: ";
 /// The prefix of each numbered group of columns, with its field.
 const LISTS: [(&str, &str); 3] = [
     ("e_mail_", "email"),
@@ -32,16 +32,16 @@ pub(super) fn recognises(text: &str) -> bool {
     first.contains(',') && (first.contains("E-mail 1 - Value") || first.contains("Phone 1 - Value"))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let mut entries = Entries::of(bytes, "contact", &[]);
-    let (titles, rows) = csv::titled_rows(bytes, &mut entries);
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
+    let mut entries = Entries::new(bytes, "contact", &[]);
+    let (titles, rows) = csv::read_titled_rows(bytes, &mut entries);
     let schema = Kind::parse("contact")
         .ok()
-        .and_then(|kind| Schema::of(&kind));
-    let fields = Naming::new(schema).assign(&titles);
+        .and_then(|kind| Schema::for_kind(&kind));
+    let fields = FieldNamer::new(schema).assign(&titles);
 
     for (line, cells) in rows {
-        let mut entry = Entry::on(line);
+        let mut entry = Entry::at_line(line);
         let cell_under = |name: String| {
             titles
                 .iter()
@@ -59,28 +59,28 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 (Some((_, field)), Some((column, "value")), _) => {
                     let label = cell_under(format!("{column}_label"))
                         .or_else(|| cell_under(format!("{column}_type")));
-                    let label = unstarred(label.unwrap_or_default()).to_lowercase();
-                    for value in cell.split(BETWEEN) {
-                        let name = entry.free_name(field);
+                    let label = strip_star(label.unwrap_or_default()).to_lowercase();
+                    for value in cell.split(VALUE_SEPARATOR) {
+                        let name = entry.next_field_name(field);
                         entry
-                            .text(field, value)
-                            .text(&format!("{name}.label"), &label);
+                            .add_text(field, value)
+                            .add_text(&format!("{name}.label"), &label);
                     }
                     continue;
                 }
                 (Some(_), Some((_, "label" | "type")), _) => continue,
                 (_, _, "labels" | "group_membership") => {
                     let labels = cell
-                        .split(BETWEEN)
-                        .map(|label| Scalar::Text(unstarred(label).to_owned()));
+                        .split(VALUE_SEPARATOR)
+                        .map(|label| Scalar::Text(strip_star(label).to_owned()));
                     entry.add("categories", Some(Value::List(labels.collect())))
                 }
                 (_, _, "birthday") if Date::parse(cell).is_some() => {
-                    entry.day("birthday", Date::parse(cell))
+                    entry.add_date("birthday", Date::parse(cell))
                 }
-                (_, _, "birthday") => entry.text("birthday_text", cell),
-                (_, _, "photo") => entry.text("photo_url", cell),
-                _ => entry.text(field.as_str(), cell),
+                (_, _, "birthday") => entry.add_text("birthday_text", cell),
+                (_, _, "photo") => entry.add_text("photo_url", cell),
+                _ => entry.add_text(field.as_str(), cell),
             };
         }
 
@@ -88,7 +88,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             let parts = ["given_name", "additional_names", "family_name"]
                 .map(|part| entry.get(part))
                 .join(" ");
-            entry.text("name", &parts.replace("  ", " "));
+            entry.add_text("name", &parts.replace("  ", " "));
         }
         entries.push(entry)?;
     }
@@ -96,6 +96,6 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 }
 
 /// Removes the `* ` with which Google marks a default label.
-fn unstarred(label: &str) -> &str {
+fn strip_star(label: &str) -> &str {
     label.trim_start_matches(['*', ' '])
 }

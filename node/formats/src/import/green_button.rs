@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use allod_protocol::model::value::{Decimal, Moment};
 
 use super::{
-    Encoded, Format, Hints, ImportError, Reason,
+    EncodedImport, Format, Hints, ImportError, Reason,
     csv::entries::{Entries, Entry},
     markup::{Document, Tree},
     text::decode,
@@ -32,24 +32,24 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with('<') && text.contains("naesb.org/espi")
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
-    let feed = document.root().all(&["entry"]);
-    let meters = Linked::of(&feed, "UsagePoint", "related");
-    let series = Linked::of(&feed, "MeterReading", "related");
-    let types = Linked::of(&feed, "ReadingType", "self");
-    let mut entries = Entries::of_readings(bytes);
+    let feed = document.root().find_all(&["entry"]);
+    let meters = LinkIndex::new(&feed, "UsagePoint", "related");
+    let series = LinkIndex::new(&feed, "MeterReading", "related");
+    let types = LinkIndex::new(&feed, "ReadingType", "self");
+    let mut entries = Entries::for_readings(bytes);
     for block in feed
         .iter()
         .copied()
-        .filter(|entry| holds(*entry, "IntervalReading"))
+        .filter(|entry| contains_element(*entry, "IntervalReading"))
     {
         let series = series.follow(block, "up");
         let meter = meters.follow(series, "up");
         let reading_type = types.follow(series, "related");
         let Some((_, unit, power)) = UNITS
             .iter()
-            .find(|(code, ..)| *code == reading_type.text("uom"))
+            .find(|(code, ..)| *code == reading_type.text_at("uom"))
         else {
             let property = "uom".to_owned();
             entries.skip(block.line(), Reason::Unreadable { property });
@@ -58,38 +58,41 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 
         let power = power
             + reading_type
-                .text("powerOfTenMultiplier")
+                .text_at("powerOfTenMultiplier")
                 .parse::<i16>()
                 .map_or(0, i32::from);
 
         // These are the codes of `cumulative` and `summation`, whose values are those of a counter.
-        if ["3", "9"].contains(&reading_type.text("accumulationBehaviour")) {
+        if ["3", "9"].contains(&reading_type.text_at("accumulationBehaviour")) {
             let property = "accumulationBehaviour".to_owned();
             entries.skip(block.line(), Reason::Unreadable { property });
             continue;
         }
 
-        let is_gas = ["7", "8"].contains(&reading_type.text("commodity"));
+        let is_gas = ["7", "8"].contains(&reading_type.text_at("commodity"));
         let commodity = if is_gas {
             "gas"
         } else {
-            word(&COMMODITIES, meter.text("ServiceCategory/kind"))
+            translate_code(&COMMODITIES, meter.text_at("ServiceCategory/kind"))
         };
-        let direction = word(&DIRECTIONS, reading_type.text("flowDirection"));
+        let direction = translate_code(&DIRECTIONS, reading_type.text_at("flowDirection"));
         let meter_link = links(meter, "self").next();
         let meter_id = meter_link.and_then(|link| link.rsplit('/').next());
         let shared = [
             ("unit", *unit),
             ("commodity", commodity),
             ("direction", direction),
-            ("currency", word(&CURRENCIES, reading_type.text("currency"))),
+            (
+                "currency",
+                translate_code(&CURRENCIES, reading_type.text_at("currency")),
+            ),
             ("meter", meter_id.unwrap_or_default()),
         ];
 
-        for reading in block.all(&["IntervalReading"]) {
+        for reading in block.find_all(&["IntervalReading"]) {
             let micros = |path| {
                 reading
-                    .text(path)
+                    .text_at(path)
                     .parse::<u32>()
                     .ok()
                     .map(|seconds| i64::from(seconds) * 1_000_000)
@@ -97,14 +100,14 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             let end = micros("start")
                 .zip(micros("duration"))
                 .map(|(start, duration)| start + duration);
-            let mut entry = Entry::on(reading.line());
+            let mut entry = Entry::at_line(reading.line());
             entry
-                .moment("from", micros("start").and_then(Moment::from_micros))
-                .moment("to", end.and_then(Moment::from_micros))
-                .number("amount", scaled(reading.text("value"), power))
-                .number("cost", scaled(reading.text("cost"), COST_POWER));
+                .add_moment("from", micros("start").and_then(Moment::from_micros))
+                .add_moment("to", end.and_then(Moment::from_micros))
+                .add_number("amount", parse_scaled(reading.text_at("value"), power))
+                .add_number("cost", parse_scaled(reading.text_at("cost"), COST_POWER));
             for (name, text) in shared {
-                entry.text(name, text);
+                entry.add_text(name, text);
             }
             entries.push(entry)?;
         }
@@ -117,18 +120,18 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 }
 
 /// The entries of one sort, by their links.
-struct Linked<'d> {
+struct LinkIndex<'d> {
     by_link: HashMap<&'d str, Tree<'d>>,
     /// The only entry, if there is just one. Many suppliers then omit the links.
     only: Option<Tree<'d>>,
 }
 
-impl<'d> Linked<'d> {
-    fn of(feed: &[Tree<'d>], element: &str, relation: &'static str) -> Self {
+impl<'d> LinkIndex<'d> {
+    fn new(feed: &[Tree<'d>], element: &str, relation: &'static str) -> Self {
         let entries: Vec<_> = feed
             .iter()
             .copied()
-            .filter(|entry| holds(*entry, element))
+            .filter(|entry| contains_element(*entry, element))
             .collect();
         let by_link = entries
             .iter()
@@ -154,20 +157,20 @@ impl<'d> Linked<'d> {
     }
 }
 
-fn holds(entry: Tree<'_>, name: &str) -> bool {
-    entry.first(name).name() == name
+fn contains_element(entry: Tree<'_>, name: &str) -> bool {
+    entry.find(name).name() == name
 }
 
 fn links<'d>(entry: Tree<'d>, relation: &'static str) -> impl Iterator<Item = &'d str> {
     entry
-        .all(&["link"])
+        .find_all(&["link"])
         .into_iter()
         .filter(move |link| link.attribute("rel") == relation)
         .map(|link| link.attribute("href"))
 }
 
 /// Our word for a code, or else the code.
-fn word<'c>(words: &[(&str, &'static str)], code: &'c str) -> &'c str {
+fn translate_code<'c>(words: &[(&str, &'static str)], code: &'c str) -> &'c str {
     words
         .iter()
         .find(|(known, _)| *known == code)
@@ -175,7 +178,7 @@ fn word<'c>(words: &[(&str, &'static str)], code: &'c str) -> &'c str {
 }
 
 /// Parses an integer, and multiplies it by ten to this power.
-fn scaled(text: &str, power: i32) -> Option<Decimal> {
+fn parse_scaled(text: &str, power: i32) -> Option<Decimal> {
     let whole = text
         .parse::<i128>()
         .ok()?

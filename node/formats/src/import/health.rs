@@ -28,20 +28,21 @@ pub use self::{
     series::{Device, KIND, Series},
 };
 use super::{
-    Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason, budget::label,
+    Collector, EncodedImport, Format, Hints, ImportError, Notes, Position, Reason,
+    budget::truncate_label,
 };
 
 /// How a condensed export begins. It passes only between processes of one program, and is never
 /// stored.
-const CONDENSED: &[u8] = b"\0Allod: condensed health 1\0";
+const CONDENSED_MAGIC: &[u8] = b"\0Allod: condensed health 1\0";
 
 /// What is kept of an export.
 #[derive(Default, Serialize, Deserialize)]
 struct Condensed<'c> {
     #[serde(borrow)]
-    days: Vec<Day<'c>>,
+    days: Vec<DaySamples<'c>>,
     /// The number of entries in the export's other lists.
-    others: u64,
+    other_entries: u64,
     /// The number of samples whose time, value or unit is unreadable, by the name of their list.
     unreadable: Vec<(&'c str, u64)>,
     /// The item at which the reading ended too early, and whether that is because the export holds
@@ -51,7 +52,7 @@ struct Condensed<'c> {
 
 /// The samples of one day, measure and source, in the order of the export.
 #[derive(Serialize, Deserialize)]
-struct Day<'d> {
+struct DaySamples<'d> {
     measure: Measure,
     day: i32,
     source: &'d str,
@@ -62,11 +63,11 @@ struct Day<'d> {
 }
 
 pub(super) fn recognises(text: &str) -> bool {
-    text.starts_with('<') && export::root(text.as_bytes()).is_some()
+    text.starts_with('<') && export::find_root(text.as_bytes()).is_some()
 }
 
 pub(super) fn is_condensed(bytes: &[u8]) -> bool {
-    bytes.starts_with(CONDENSED)
+    bytes.starts_with(CONDENSED_MAGIC)
 }
 
 /// Whether a file that begins like this may be the XML of an export. A document's original is never
@@ -74,7 +75,7 @@ pub(super) fn is_condensed(bytes: &[u8]) -> bool {
 pub(super) fn may_be_export(beginning: &[u8], name: &str) -> bool {
     !is_condensed(beginning)
         && !crate::export::is_original(name)
-        && export::root(beginning).is_some()
+        && export::find_root(beginning).is_some()
 }
 
 /// Whether a member of an archive is an electrocardiogram or a clinic's record, which look like any
@@ -90,7 +91,7 @@ pub(super) fn is_medical_record(name: &str) -> bool {
 /// reading does.
 pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
     let export = Export::read(file)?;
-    let mut bytes = CONDENSED.to_vec();
+    let mut bytes = CONDENSED_MAGIC.to_vec();
     bincode::serde::encode_into_std_write(
         export.condensed(),
         &mut bytes,
@@ -106,13 +107,13 @@ pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
 }
 
 /// Reads the XML of an export, or what [`condense`] made of it.
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let cut_off = || Condensed {
         stopped_at: Some((1, false)),
         ..Condensed::default()
     };
     let export;
-    let condensed = match bytes.strip_prefix(CONDENSED) {
+    let condensed = match bytes.strip_prefix(CONDENSED_MAGIC) {
         Some(rest) => bincode::serde::borrow_decode_from_slice(rest, bincode::config::standard())
             .map_or_else(|_| cut_off(), |(condensed, _)| condensed),
         None => {
@@ -122,7 +123,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 .map_or_else(|_| cut_off(), Export::condensed)
         }
     };
-    let mut collected = Collected::of(bytes);
+    let mut collected = Collector::for_file(bytes);
 
     if let Some((item, is_full)) = condensed.stopped_at {
         let reason = if is_full {
@@ -135,12 +136,12 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 
     for (list, count) in condensed.unreadable {
         collected.skip(
-            Position::List(label(list)),
+            Position::List(truncate_label(list)),
             Reason::UnreadableSamples { count },
         );
     }
 
-    for Day {
+    for DaySamples {
         measure,
         day,
         source,
@@ -149,22 +150,22 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         samples,
     } in condensed.days
     {
-        let series = Series::new(measure, day, label(source), device, offset_minutes);
+        let series = Series::new(measure, day, truncate_label(source), device, offset_minutes);
         let item = series
             .zip(Sample::decode_all(samples))
-            .map(|(series, samples)| series.item(samples));
+            .map(|(series, samples)| series.to_record(samples));
         match item {
-            Some(Ok(item)) => collected.take(item, Position::FurtherOn)?,
+            Some(Ok(item)) => collected.add_record(item, Position::FurtherOn)?,
             Some(Err(skipped)) => collected.skip(skipped.place, skipped.reason),
             None => collected.skip(Position::FurtherOn, Reason::CutOff {}),
         }
     }
 
-    if condensed.others > 0 {
+    if condensed.other_entries > 0 {
         collected.skip(
             Position::OtherLists,
             Reason::OtherMeasure {
-                count: condensed.others,
+                count: condensed.other_entries,
             },
         );
     }

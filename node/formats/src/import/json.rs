@@ -30,22 +30,23 @@ use serde::{
 use serde_json::{Value as Json, error::Category, value::RawValue};
 
 use super::{
-    Collected, Encoded, Format, Hints, ImportError, ImportItem, JsonFault, Notes, Position, Reason,
-    digest::Content,
-    drafts::{Draft, Drafts, uid},
+    Collector, EncodedImport, Format, Hints, ImportError, ImportItem, JsonFault, Notes, Position,
+    Reason,
+    digest::DigestBuilder,
+    drafts::{Draft, Drafts, normalise_uid},
     limits::{JSON_ITEM_MAX_BYTES, RECORDS_MAX},
-    names::{Naming, digits_of, fitting, numbered, plain_name},
+    names::{FieldNamer, fit_name, name_digest, normalise_name, numbered_name},
     text::decode,
-    too_large, too_many_fields,
+    too_many_fields, value_too_large,
 };
 use crate::{
-    export::{ACCEPTED, MARK, RECORDS, VERSION},
-    json::{Members, from_json, untyped_scalar},
+    export::{ACCEPTED_MEMBER, RECORDS_MEMBER, VERSION, VERSION_MEMBER},
+    json::{Members, from_json, infer_scalar},
 };
 
 /// The depths to which objects are flattened. The next is tried if one gives too many fields.
-const DEPTHS: [usize; 3] = [usize::MAX, 2, 1];
-const LEVELS_MAX: usize = 128;
+const FLATTENING_DEPTHS: [usize; 3] = [usize::MAX, 2, 1];
+const NESTING_MAX: usize = 128;
 /// The most levels of wrapper objects around a list.
 const WRAPPINGS_MAX: usize = 6;
 /// Common names of identifiers, most reliable first. `id_str` keeps the digits that floating point
@@ -58,24 +59,24 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with(['{', '['])
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let kind = hints.kind;
     let (text, encoding) = decode(bytes);
-    let schema = kind.and_then(Schema::of);
+    let schema = kind.and_then(Schema::for_kind);
     let mut reader = Reader {
         text: &text,
         kind,
         schema,
-        naming: Naming::new(schema),
-        drafts: kind.map(Drafts::of),
-        collected: Collected::of(bytes),
-        items: 0,
+        naming: FieldNamer::new(schema),
+        drafts: kind.map(Drafts::new),
+        collected: Collector::for_file(bytes),
+        item_count: 0,
         is_export: false,
     };
 
     let documents = serde_json::Deserializer::from_str(&text).into_iter::<&RawValue>();
     for document in documents {
-        reader.document(document.map_err(|broken| reader.broken(&broken))?)?;
+        reader.read_document(document.map_err(|broken| reader.syntax_error(&broken))?)?;
     }
 
     let Reader {
@@ -85,7 +86,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         ..
     } = reader;
     if let Some(drafts) = drafts {
-        drafts.settle(&Reason::SameItem {}, &mut collected)?;
+        drafts.collect_records(&Reason::SameItem {}, &mut collected)?;
     }
 
     let format = if is_export {
@@ -107,20 +108,20 @@ struct Reader<'t, 'k> {
     text: &'t str,
     kind: Option<&'k Kind>,
     schema: Option<&'static Schema>,
-    naming: Naming<'static>,
+    naming: FieldNamer<'static>,
     drafts: Option<Drafts<'k>>,
-    collected: Collected,
-    items: u64,
+    collected: Collector,
+    item_count: u64,
     is_export: bool,
 }
 
 /// A list of objects within an object.
 struct List<'t> {
     /// Its path, such as `data.items`.
-    name: String,
+    path: String,
     items: Vec<&'t RawValue>,
     /// How many fields of the schema its first item has.
-    fits: usize,
+    known_fields: usize,
     bytes: usize,
 }
 
@@ -133,49 +134,52 @@ enum Level {
 }
 
 impl<'t> Reader<'t, '_> {
-    fn document(&mut self, document: &'t RawValue) -> Result<(), ImportError> {
-        match begins(document) {
-            b'[' => self.items(self.elements(document)?, Level::Element),
+    fn read_document(&mut self, document: &'t RawValue) -> Result<(), ImportError> {
+        match first_byte(document) {
+            b'[' => self.read_items(self.parse_elements(document)?, Level::Element),
             b'{' => {
-                let members = self.pairs(document)?;
+                let members = self.parse_members(document)?;
                 match members.first() {
-                    Some((name, version)) if name == MARK => self.export(version, &members),
-                    _ => self.items(vec![document], Level::Document),
+                    Some((name, version)) if name == VERSION_MEMBER => {
+                        self.read_export(version, &members)
+                    }
+                    _ => self.read_items(vec![document], Level::Document),
                 }
             }
-            _ => self.item(document),
+            _ => self.read_item(document),
         }
     }
 
     /// Imports each item, or the list inside it if the item is only a wrapper.
-    fn items(&mut self, items: Vec<&'t RawValue>, level: Level) -> Result<(), ImportError> {
+    fn read_items(&mut self, items: Vec<&'t RawValue>, level: Level) -> Result<(), ImportError> {
         for item in items {
             let mut lists = Vec::new();
-            let is_wrapper = self.lists(item, "", level, &mut lists)?;
-            lists.sort_by_key(|list| (list.fits, list.bytes));
+            let is_wrapper = self.collect_lists(item, "", level, &mut lists)?;
+            lists.sort_by_key(|list| (list.known_fields, list.bytes));
             let Some(best) = lists.last() else {
-                self.item(item)?;
+                self.read_item(item)?;
                 continue;
             };
 
-            let is_list = is_wrapper || (level == Level::Document && self.is_meant(item, best)?);
+            let is_list =
+                is_wrapper || (level == Level::Document && self.is_main_content(item, best)?);
             if !is_list {
-                self.item(item)?;
+                self.read_item(item)?;
                 continue;
             }
 
             // Lists with the same last name count as one, such as the `items` of a password
             // manager's several vaults.
-            let taken = best.name.clone();
+            let taken = best.path.clone();
             for list in lists {
-                if last_word(&list.name) == last_word(&taken) {
-                    self.items(list.items, Level::Element)?;
+                if last_segment(&list.path) == last_segment(&taken) {
+                    self.read_items(list.items, Level::Element)?;
                 } else {
                     let reason = Reason::OtherList {
                         count: list.items.len() as u64,
                         taken: taken.clone(),
                     };
-                    self.collected.skip(Position::List(list.name), reason);
+                    self.collected.skip(Position::List(list.path), reason);
                 }
             }
         }
@@ -185,41 +189,41 @@ impl<'t> Reader<'t, '_> {
     /// Collects the lists of objects inside an object, and returns whether the object is only a
     /// wrapper. Except in a whole document, the search stops as soon as the object turns out to be
     /// a record.
-    fn lists(
+    fn collect_lists(
         &self,
         json: &'t RawValue,
         parent_path: &str,
         level: Level,
         lists: &mut Vec<List<'t>>,
     ) -> Result<bool, ImportError> {
-        if begins(json) != b'{' || parent_path.matches('.').count() >= WRAPPINGS_MAX {
+        if first_byte(json) != b'{' || parent_path.matches('.').count() >= WRAPPINGS_MAX {
             return Ok(false);
         }
 
         let mut is_wrapper = true;
-        for (name, member) in self.pairs(json)? {
-            let plain = plain_name(&name, "").unwrap_or_default();
+        for (name, member) in self.parse_members(json)? {
+            let plain = normalise_name(&name, "").unwrap_or_default();
             let path = if parent_path.is_empty() {
                 name
             } else {
                 format!("{parent_path}.{name}")
             };
-            match begins(member) {
+            match first_byte(member) {
                 b'[' if begins_with_object(member) => {
-                    let items = self.elements(member)?;
-                    let fits = self.fits(items[0])?;
+                    let items = self.parse_elements(member)?;
+                    let fits = self.count_known_fields(items[0])?;
                     lists.push(List {
-                        name: path,
-                        fits,
+                        path,
+                        known_fields: fits,
                         bytes: member.get().len(),
                         items,
                     });
                 }
                 b'{' if member.get().len() > 2 => {
-                    is_wrapper &= self.lists(member, &path, level, lists)?
+                    is_wrapper &= self.collect_lists(member, &path, level, lists)?
                 }
                 b'[' | b'{' | b'n' => {}
-                _ => is_wrapper &= !self.is_telling(&plain),
+                _ => is_wrapper &= !self.marks_record(&plain),
             }
 
             if !is_wrapper && level == Level::Element {
@@ -231,55 +235,61 @@ impl<'t> Reader<'t, '_> {
 
     /// Whether this list is the real content of the file, although the enclosing object looks like
     /// a record.
-    fn is_meant(&self, object: &'t RawValue, list: &List<'t>) -> Result<bool, ImportError> {
-        let word = last_word(&list.name).to_lowercase();
+    fn is_main_content(&self, object: &'t RawValue, list: &List<'t>) -> Result<bool, ImportError> {
+        let word = last_segment(&list.path).to_lowercase();
         let is_of_kind = self
             .kind
             .is_some_and(|kind| word.trim_end_matches('s') == kind.as_str());
         if is_of_kind || list.bytes > VALUE_MAX_BYTES {
             return Ok(true);
         }
-        if word != "items" && list.fits <= self.fits(object)? {
+        if word != "items" && list.known_fields <= self.count_known_fields(object)? {
             return Ok(false);
         }
 
-        let members = self.pairs(object)?;
+        let members = self.parse_members(object)?;
         let has_record_member = members
             .iter()
-            .filter(|(_, member)| !matches!(begins(member), b'[' | b'{' | b'n'))
-            .filter_map(|(name, _)| plain_name(name, ""))
-            .any(|name| self.is_telling(&name));
+            .filter(|(_, member)| !matches!(first_byte(member), b'[' | b'{' | b'n'))
+            .filter_map(|(name, _)| normalise_name(name, ""))
+            .any(|name| self.marks_record(&name));
         Ok(!has_record_member)
     }
 
-    fn fits(&self, json: &'t RawValue) -> Result<usize, ImportError> {
-        let members = if begins(json) == b'{' {
-            self.pairs(json)?
+    fn count_known_fields(&self, json: &'t RawValue) -> Result<usize, ImportError> {
+        let members = if first_byte(json) == b'{' {
+            self.parse_members(json)?
         } else {
             Vec::new()
         };
-        let plain = members.iter().filter_map(|(name, _)| plain_name(name, ""));
+        let plain = members
+            .iter()
+            .filter_map(|(name, _)| normalise_name(name, ""));
         Ok(plain.filter(|name| self.naming.knows(name)).count())
     }
 
     /// Whether a member with this name marks its object as a record.
-    fn is_telling(&self, plain: &str) -> bool {
+    fn marks_record(&self, plain: &str) -> bool {
         IDENTIFIERS.contains(&plain)
             || matches!(plain, "name" | "title")
             || self.naming.knows(plain)
     }
 
-    fn pairs(&self, json: &'t RawValue) -> Result<Vec<(String, &'t RawValue)>, ImportError> {
-        pairs_of(json).map_err(|error| self.unreadable(json, &error))
+    fn parse_members(
+        &self,
+        json: &'t RawValue,
+    ) -> Result<Vec<(String, &'t RawValue)>, ImportError> {
+        raw_members(json).map_err(|error| self.parse_error(json, &error))
     }
 
-    fn elements(&self, json: &'t RawValue) -> Result<Vec<&'t RawValue>, ImportError> {
-        let elements = serde_json::Deserializer::from_str(json.get()).deserialize_seq(Elements);
-        elements.map_err(|error| self.unreadable(json, &error))
+    fn parse_elements(&self, json: &'t RawValue) -> Result<Vec<&'t RawValue>, ImportError> {
+        let elements =
+            serde_json::Deserializer::from_str(json.get()).deserialize_seq(ElementsVisitor);
+        elements.map_err(|error| self.parse_error(json, &error))
     }
 
     /// Converts the parser's syntax error.
-    fn broken(&self, error: &serde_json::Error) -> ImportError {
+    fn syntax_error(&self, error: &serde_json::Error) -> ImportError {
         let line = error.line();
         let column = error.column();
         let earlier_lines = self.text.split_inclusive('\n').take(line.saturating_sub(1));
@@ -294,7 +304,7 @@ impl<'t> Reader<'t, '_> {
             {
                 JsonFault::TrailingComma
             }
-            _ => JsonFault::of(&error.to_string()),
+            _ => JsonFault::from_message(&error.to_string()),
         };
 
         ImportError::Broken {
@@ -305,15 +315,15 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// The error for a part that passed the syntax check but cannot be parsed.
-    fn unreadable(&self, part: &RawValue, error: &serde_json::Error) -> ImportError {
+    fn parse_error(&self, part: &RawValue, error: &serde_json::Error) -> ImportError {
         if error.to_string().starts_with(TOO_MANY) {
             return ImportError::TooManyRecords;
         }
-        self.fault_at(part, JsonFault::of(&error.to_string()))
+        self.error_at(part, JsonFault::from_message(&error.to_string()))
     }
 
     /// The error for a part of the text, with the line and the column at which it begins.
-    fn fault_at(&self, part: &RawValue, fault: JsonFault) -> ImportError {
+    fn error_at(&self, part: &RawValue, fault: JsonFault) -> ImportError {
         let offset = (part.get().as_ptr() as usize).saturating_sub(self.text.as_ptr() as usize);
         let before = &self.text.as_bytes()[..offset.min(self.text.len())];
         let line = before.iter().filter(|byte| **byte == b'\n').count() + 1;
@@ -331,16 +341,18 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// Imports one item, which should be an object.
-    fn item(&mut self, raw: &'t RawValue) -> Result<(), ImportError> {
-        self.items += 1;
+    fn read_item(&mut self, raw: &'t RawValue) -> Result<(), ImportError> {
+        self.item_count += 1;
         if raw.get().len() > JSON_ITEM_MAX_BYTES {
-            return Err(ImportError::ItemTooLarge { item: self.items });
+            return Err(ImportError::ItemTooLarge {
+                item: self.item_count,
+            });
         }
 
-        let position = Position::Item(self.items);
-        let json = whole(raw, LEVELS_MAX).map_err(|fault| self.fault_at(raw, fault))?;
+        let position = Position::Item(self.item_count);
+        let json = parse_tree(raw, NESTING_MAX).map_err(|fault| self.error_at(raw, fault))?;
         let Json::Object(members) = &json else {
-            let noun = noun(&json).to_owned();
+            let noun = type_name(&json).to_owned();
             self.collected.skip(position, Reason::NoObject { noun });
             return Ok(());
         };
@@ -363,7 +375,7 @@ impl<'t> Reader<'t, '_> {
             let field = field.or_else(|| self.schema.and_then(|schema| schema.field(&name)));
             if let Some(value) =
                 self.collected
-                    .checked(value(field, json), &position, name.as_str())
+                    .check_value(convert_value(field, json), &position, name.as_str())
             {
                 fields.push((name, value));
             }
@@ -374,20 +386,20 @@ impl<'t> Reader<'t, '_> {
             return Ok(());
         }
 
-        let mut content = Content::default();
-        content.members(members);
-        let (source_id, weak_id) = identifier(members);
+        let mut content = DigestBuilder::default();
+        content.add_members(members);
+        let (source_id, weak_id) = find_identifier(members);
         drafts.push(Draft {
             fields,
-            given: source_id,
-            number: weak_id,
+            source_id,
+            weak_id,
             content: content.finish(),
-            place: position,
+            position,
         })
     }
 
     /// Imports an export of Allod. Fails if its version is not [`VERSION`].
-    fn export(
+    fn read_export(
         &mut self,
         version: &RawValue,
         members: &[(String, &'t RawValue)],
@@ -399,22 +411,22 @@ impl<'t> Reader<'t, '_> {
             });
         }
 
-        for (_, records) in members.iter().filter(|(name, _)| name == RECORDS) {
-            if begins(records) != b'[' {
-                return Err(self.fault_at(records, JsonFault::Records));
+        for (_, records) in members.iter().filter(|(name, _)| name == RECORDS_MEMBER) {
+            if first_byte(records) != b'[' {
+                return Err(self.error_at(records, JsonFault::Records));
             }
-            for record in self.elements(records)? {
+            for record in self.parse_elements(records)? {
                 let json = serde_json::from_str(record.get())
-                    .map_err(|error| self.unreadable(record, &error))?;
-                self.exported(&json)?;
+                    .map_err(|error| self.parse_error(record, &error))?;
+                self.read_exported_record(&json)?;
             }
         }
         Ok(())
     }
 
-    fn exported(&mut self, json: &Json) -> Result<(), ImportError> {
-        self.items += 1;
-        let item = self.items;
+    fn read_exported_record(&mut self, json: &Json) -> Result<(), ImportError> {
+        self.item_count += 1;
+        let item = self.item_count;
         let position = Position::Record(item);
         let path = json["record"]
             .as_str()
@@ -440,14 +452,14 @@ impl<'t> Reader<'t, '_> {
             let is_gift = member["source"]
                 .as_str()
                 .is_some_and(|source| source.starts_with(SOURCE_PREFIX));
-            match member[ACCEPTED].as_bool() {
+            match member[ACCEPTED_MEMBER].as_bool() {
                 Some(false) => gift_reason = Some(Reason::WaitingGift {}),
                 None if is_gift && self.kind.is_none() => {
                     gift_reason = Some(Reason::OlderGift {
                         kind: record.kind.to_string(),
                     });
                 }
-                _ => match exported_field(name, member) {
+                _ => match parse_exported_field(name, member) {
                     Ok(field) => fields.push(field),
                     Err(reason) => self.collected.skip(
                         Position::RecordField {
@@ -468,7 +480,7 @@ impl<'t> Reader<'t, '_> {
         }
 
         let about = json["about"].as_str().map(str::to_owned);
-        self.collected.take(
+        self.collected.add_record(
             ImportItem {
                 about,
                 ..ImportItem::new(record, fields)
@@ -480,7 +492,7 @@ impl<'t> Reader<'t, '_> {
 
 /// An item's identifier. It is returned first if it is unique by itself, and second if it needs the
 /// name too.
-fn identifier(members: &Members) -> (Option<String>, Option<String>) {
+fn find_identifier(members: &Members) -> (Option<String>, Option<String>) {
     let member = |key: &str| {
         members
             .iter()
@@ -504,18 +516,18 @@ fn identifier(members: &Members) -> (Option<String>, Option<String>) {
     let is_unique =
         text.len() >= IDENTIFIER_MIN_BYTES && text.bytes().any(|byte| byte.is_ascii_digit());
     if is_unique {
-        (Some(uid(&text)), None)
+        (Some(normalise_uid(&text)), None)
     } else {
         (None, Some(format!("id:{text}")))
     }
 }
 
-fn last_word(path: &str) -> &str {
+fn last_segment(path: &str) -> &str {
     path.rsplit('.').next().unwrap_or_default()
 }
 
 /// The first byte of a value, which says what it is.
-fn begins(json: &RawValue) -> u8 {
+fn first_byte(json: &RawValue) -> u8 {
     json.get().as_bytes().first().copied().unwrap_or_default()
 }
 
@@ -524,23 +536,23 @@ fn begins_with_object(array: &RawValue) -> bool {
 }
 
 /// Parses a record. Two members with the same name are both kept, as `phone` and `phone_2`.
-fn whole(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
-    let fault = |error: serde_json::Error| JsonFault::of(&error.to_string());
+fn parse_tree(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
+    let fault = |error: serde_json::Error| JsonFault::from_message(&error.to_string());
     let levels_below = levels.checked_sub(1).ok_or(JsonFault::TooDeep)?;
-    match begins(raw) {
+    match first_byte(raw) {
         b'[' => {
             let items: Vec<&RawValue> = serde_json::from_str(raw.get()).map_err(fault)?;
             items
                 .into_iter()
-                .map(|item| whole(item, levels_below))
+                .map(|item| parse_tree(item, levels_below))
                 .collect()
         }
         b'{' => {
-            let pairs = pairs_of(raw).map_err(fault)?;
+            let pairs = raw_members(raw).map_err(fault)?;
             let mut members = Members::with_capacity(pairs.len());
             let mut numbers: HashMap<String, usize> = HashMap::new();
             for (name, member) in pairs {
-                let json = whole(member, levels_below)?;
+                let json = parse_tree(member, levels_below)?;
                 let mut free_name = name.clone();
                 while let Some(other) = members.get(&free_name) {
                     if *other == json {
@@ -548,7 +560,7 @@ fn whole(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
                     }
                     let number = numbers.entry(name.clone()).or_insert(1);
                     *number += 1;
-                    free_name = numbered(&name, *number);
+                    free_name = numbered_name(&name, *number);
                 }
                 members.insert(free_name, json);
             }
@@ -558,7 +570,7 @@ fn whole(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
     }
 }
 
-fn exported_field(name: &str, member: &Json) -> Result<(FieldName, Value), Reason> {
+fn parse_exported_field(name: &str, member: &Json) -> Result<(FieldName, Value), Reason> {
     let field = FieldName::parse(name).map_err(|_| Reason::NoName {
         text: name.to_owned(),
     })?;
@@ -575,7 +587,7 @@ fn exported_field(name: &str, member: &Json) -> Result<(FieldName, Value), Reaso
             text,
             expected: expected.to_string(),
         },
-        ValueError::TooLarge { .. } => too_large(name),
+        ValueError::TooLarge { .. } => value_too_large(name),
         ValueError::Shape => Reason::BadShape {
             most: ITEMS_PER_VALUE_MAX as u64,
         },
@@ -584,7 +596,7 @@ fn exported_field(name: &str, member: &Json) -> Result<(FieldName, Value), Reaso
 }
 
 /// The name of a JSON value's type.
-fn noun(json: &Json) -> &'static str {
+fn type_name(json: &Json) -> &'static str {
     match json {
         Json::Null => "null",
         Json::Bool(_) => "boolean",
@@ -598,7 +610,7 @@ fn noun(json: &Json) -> &'static str {
 /// The members of an object and of those within it, each under its dotted name.
 fn flatten(members: &Members) -> Vec<(String, &Json)> {
     let mut flat = Vec::new();
-    for depth in DEPTHS {
+    for depth in FLATTENING_DEPTHS {
         flat.clear();
         flatten_into(&mut flat, "", members, depth);
         if flat.len() <= FIELDS_PER_RECORD_MAX {
@@ -616,7 +628,8 @@ fn flatten_into<'j>(
 ) {
     for (name, json) in members {
         // A name without Latin letters is replaced by its digest, since its position may change.
-        let plain = plain_name(name, "").unwrap_or_else(|| format!("member_{}", digits_of(name)));
+        let plain =
+            normalise_name(name, "").unwrap_or_else(|| format!("member_{}", name_digest(name)));
         let path = if parent_path.is_empty() {
             plain
         } else {
@@ -627,13 +640,13 @@ fn flatten_into<'j>(
             Json::Object(inner) if !inner.is_empty() && depth > 1 => {
                 flatten_into(flat, &path, inner, depth - 1)
             }
-            _ => flat.push((fitting(path.clone(), &path), json)),
+            _ => flat.push((fit_name(path.clone(), &path), json)),
         }
     }
 }
 
 /// Converts a member to the schema's type if possible, or else to the type that JSON gives it.
-fn value(field: Option<&Field>, json: &Json) -> Value {
+fn convert_value(field: Option<&Field>, json: &Json) -> Value {
     if let Some(field) = field {
         match (field.value_type, json) {
             // A postcode that somebody wrote as a number.
@@ -646,7 +659,7 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
         }
     }
 
-    if let Some(scalar) = untyped_scalar(json) {
+    if let Some(scalar) = infer_scalar(json) {
         return Value::Scalar(scalar);
     }
 
@@ -654,7 +667,7 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
         && items.len() <= ITEMS_PER_VALUE_MAX
         && let Some(scalars) = items
             .iter()
-            .map(untyped_scalar)
+            .map(infer_scalar)
             .collect::<Option<Vec<Scalar>>>()
     {
         return Value::List(scalars);
@@ -674,12 +687,14 @@ fn value(field: Option<&Field>, json: &Json) -> Value {
 const TOO_MANY: &str = "too many";
 
 /// The members of an object in their order, unparsed. Duplicate names are kept.
-fn pairs_of(json: &RawValue) -> serde_json::Result<Vec<(String, &RawValue)>> {
-    serde_json::Deserializer::from_str(json.get()).deserialize_map(Pairs)
+fn raw_members(json: &RawValue) -> serde_json::Result<Vec<(String, &RawValue)>> {
+    serde_json::Deserializer::from_str(json.get()).deserialize_map(MembersVisitor)
 }
 
 /// Collects up to [`RECORDS_MAX`] items.
-fn bounded<T, E: Error>(mut next: impl FnMut() -> Result<Option<T>, E>) -> Result<Vec<T>, E> {
+fn collect_bounded<T, E: Error>(
+    mut next: impl FnMut() -> Result<Option<T>, E>,
+) -> Result<Vec<T>, E> {
     let items: Vec<T> = std::iter::from_fn(|| next().transpose())
         .take(RECORDS_MAX + 1)
         .collect::<Result<_, E>>()?;
@@ -690,9 +705,9 @@ fn bounded<T, E: Error>(mut next: impl FnMut() -> Result<Option<T>, E>) -> Resul
     }
 }
 
-struct Elements;
+struct ElementsVisitor;
 
-impl<'de> Visitor<'de> for Elements {
+impl<'de> Visitor<'de> for ElementsVisitor {
     type Value = Vec<&'de RawValue>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -700,13 +715,13 @@ impl<'de> Visitor<'de> for Elements {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut elements: A) -> Result<Self::Value, A::Error> {
-        bounded(|| elements.next_element())
+        collect_bounded(|| elements.next_element())
     }
 }
 
-struct Pairs;
+struct MembersVisitor;
 
-impl<'de> Visitor<'de> for Pairs {
+impl<'de> Visitor<'de> for MembersVisitor {
     type Value = Vec<(String, &'de RawValue)>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -714,6 +729,6 @@ impl<'de> Visitor<'de> for Pairs {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, mut pairs: A) -> Result<Self::Value, A::Error> {
-        bounded(|| pairs.next_entry())
+        collect_bounded(|| pairs.next_entry())
     }
 }

@@ -95,7 +95,7 @@ pub(crate) const PDF_DEPTH_MAX: usize = 12;
 pub(crate) const PRODUCED_BYTES: Allowance = Allowance {
     base: MIB / 4,
     per_mib: 96 * MIB,
-    most: 4_096 * MIB,
+    max: 4_096 * MIB,
 };
 /// The files of a collected archive together get the budget of one file of this many times the
 /// archive's size.

@@ -3,14 +3,14 @@
 //! Only headers are read, and neither subjects nor bodies are kept. An mbox can have gigabytes, so
 //! it is not sent to the node like other files. A child process streams it through
 //! [`Survey::read`], and the node gets one [`Sender`] for each company. A connected mailbox is read
-//! mail by mail instead, as a [`Head`] for each.
+//! mail by mail instead, as a [`HeaderSummary`] for each.
 
 mod alias;
+mod authentication;
+mod author;
 mod fields;
 #[cfg(not(target_arch = "wasm32"))]
-mod head;
-mod headers;
-mod results;
+mod summary;
 #[cfg(test)]
 mod tests;
 
@@ -23,12 +23,12 @@ use memchr::memmem::Finder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use self::author::Author;
 #[cfg(not(target_arch = "wasm32"))]
-pub use self::head::{HEADS, Head, Heads};
-use self::headers::Author;
+pub use self::summary::{HEADERS_JOB, HeaderReader, HeaderSummary};
 pub use self::{
-    headers::{is_filler, is_mailer, is_provider, key, label, short_key},
-    results::Provider,
+    authentication::Provider,
+    author::{first_label, is_filler, is_mailing_service, is_provider, name_key, short_name_key},
 };
 use super::limits::{MAIL_BLOCK_BYTES, MAIL_HEAD_MAX_BYTES, SENDERS_MAX};
 
@@ -75,14 +75,14 @@ impl Sender {
         let precedes =
             |first: &Self, second: &Self| !first.last.is_empty() && first.last < second.first;
         if precedes(self, &other) || precedes(&other, self) {
-            self.join(other, u32::saturating_add);
+            self.combine(other, u32::saturating_add);
         } else {
-            self.join(other, u32::max);
+            self.combine(other, u32::max);
         }
     }
 
     /// Takes the newer details of the two, and joins their counters with `combine_counts`.
-    fn join(&mut self, mut other: Self, combine_counts: fn(u32, u32) -> u32) {
+    fn combine(&mut self, mut other: Self, combine_counts: fn(u32, u32) -> u32) {
         // Anybody can write an unconfirmed mail in a company's name, so it adds nothing to
         // confirmed ones.
         if self.proven != other.proven {
@@ -92,7 +92,7 @@ impl Sender {
             return;
         }
 
-        if self.name != other.name && self.name == headers::name_of_domain(&self.sender) {
+        if self.name != other.name && self.name == author::name_of_domain(&self.sender) {
             self.name.clone_from(&other.name);
         }
         if other.last > self.last {
@@ -131,11 +131,11 @@ pub struct Survey {
 /// Whether a file that begins like this is an mbox, or one mail as a Maildir keeps it.
 #[must_use]
 pub(crate) fn recognises(beginning: &[u8]) -> bool {
-    headers::is_mail(after_postmark(beginning).unwrap_or(beginning))
+    author::is_mail(strip_from_line(beginning).unwrap_or(beginning))
 }
 
 /// The bytes after the `From …` line that begins each mail in an mbox.
-fn after_postmark(bytes: &[u8]) -> Option<&[u8]> {
+fn strip_from_line(bytes: &[u8]) -> Option<&[u8]> {
     let line = bytes.strip_prefix(b"From ")?;
     Some(&line[memchr::memchr(b'\n', line)? + 1..])
 }
@@ -150,7 +150,7 @@ impl Survey {
         file.take(MAIL_HEAD_MAX_BYTES as u64)
             .read_to_end(&mut block)?;
         if !block.trim_ascii_start().starts_with(b"From ") {
-            survey.count(&block[1..]);
+            survey.add_mail(&block[1..]);
             return Ok(survey);
         }
 
@@ -169,7 +169,7 @@ impl Survey {
                 .take_while(|offset| *offset < end)
             {
                 let mail = &block[offset + 1..block.len().min(offset + MAIL_HEAD_MAX_BYTES)];
-                survey.count(after_postmark(mail).unwrap_or_default());
+                survey.add_mail(strip_from_line(mail).unwrap_or_default());
             }
             if is_last {
                 return Ok(survey);
@@ -185,7 +185,7 @@ impl Survey {
         for sender in other.senders.into_values() {
             if other.mails == 1 {
                 self.add_sender(sender, |known, sender| {
-                    known.join(sender, u32::saturating_add)
+                    known.combine(sender, u32::saturating_add)
                 });
             } else {
                 self.add_sender(sender, Sender::merge);
@@ -196,8 +196,8 @@ impl Survey {
         self.people.extend(other.people.into_iter().take(capacity));
     }
 
-    fn count(&mut self, mail: &[u8]) {
-        let Some(author) = headers::author(mail) else {
+    fn add_mail(&mut self, mail: &[u8]) {
+        let Some(author) = author::parse_author(mail) else {
             return;
         };
 
@@ -205,7 +205,7 @@ impl Survey {
         match author {
             Author::Company(sender) => {
                 self.add_sender(sender, |known, sender| {
-                    known.join(sender, u32::saturating_add)
+                    known.combine(sender, u32::saturating_add)
                 });
             }
             Author::Person(name) if self.people.len() < SENDERS_MAX => {

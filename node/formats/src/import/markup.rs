@@ -14,7 +14,7 @@ pub(super) struct Element {
     pub(super) line: u64,
     attributes: Vec<(String, String)>,
     /// The number of its descendants, or `None` if it is never closed.
-    inside: Option<usize>,
+    descendants: Option<usize>,
 }
 
 /// All elements of a text, in the order in which they begin.
@@ -78,7 +78,7 @@ impl Document {
                         text: String::new(),
                         line,
                         attributes,
-                        inside: None,
+                        descendants: None,
                     });
                     takes_text = true;
                     continue;
@@ -87,7 +87,7 @@ impl Document {
                     let starts = |index: &usize| elements[*index].name == end.local_name().as_ref();
                     if let Some(back) = open.iter().rev().take(LEFT_OPEN_MAX).position(starts) {
                         let start = open.split_off(open.len() - back - 1)[0];
-                        elements[start].inside = Some(elements.len() - start - 1);
+                        elements[start].descendants = Some(elements.len() - start - 1);
                     }
                     takes_text = false;
                     continue;
@@ -132,14 +132,15 @@ impl Document {
 impl<'d> Tree<'d> {
     /// The outermost elements with one of these names, at any depth. One that is never closed has
     /// no descendants.
-    pub(super) fn all(self, names: &[&str]) -> Vec<Self> {
+    pub(super) fn find_all(self, names: &[&str]) -> Vec<Self> {
         let mut rest = self.0.get(1..).unwrap_or_default();
         let mut found = Vec::new();
         while let Some(index) = rest
             .iter()
             .position(|element| names.contains(&element.name.as_str()))
         {
-            let (tree, after) = rest[index..].split_at(1 + rest[index].inside.unwrap_or_default());
+            let (tree, after) =
+                rest[index..].split_at(1 + rest[index].descendants.unwrap_or_default());
             found.push(Self(tree));
             rest = after;
         }
@@ -148,9 +149,9 @@ impl<'d> Tree<'d> {
 
     /// The first element on a path such as `Acct/IBAN`. Other elements may lie between the named
     /// ones.
-    pub(super) fn first(self, path: &str) -> Self {
+    pub(super) fn find(self, path: &str) -> Self {
         path.split('/').fold(self, |tree, name| {
-            tree.all(&[name]).first().copied().unwrap_or_default()
+            tree.find_all(&[name]).first().copied().unwrap_or_default()
         })
     }
 
@@ -163,7 +164,7 @@ impl<'d> Tree<'d> {
     pub(super) fn children(self) -> impl Iterator<Item = Self> {
         let mut rest = self.0.get(1..).unwrap_or_default();
         std::iter::from_fn(move || {
-            let (tree, after) = rest.split_at(1 + rest.first()?.inside.unwrap_or_default());
+            let (tree, after) = rest.split_at(1 + rest.first()?.descendants.unwrap_or_default());
             rest = after;
             Some(Self(tree))
         })
@@ -174,8 +175,8 @@ impl<'d> Tree<'d> {
     }
 
     /// The first text that is in the element on this path, or below it.
-    pub(super) fn text(self, path: &str) -> &'d str {
-        self.first(path)
+    pub(super) fn text_at(self, path: &str) -> &'d str {
+        self.find(path)
             .leaves()
             .next()
             .map_or("", |leaf| leaf.text.trim())

@@ -10,10 +10,10 @@ mod details;
 use allod_protocol::model::value::{Date, Decimal};
 
 use super::{
-    Encoded, Format, Hints, ImportError, Reason,
-    cell_parsing::{compact_day, plain_number},
+    EncodedImport, Format, Hints, ImportError, Reason,
+    cell_parsing::{parse_compact_date, parse_plain_number},
     csv::entries::{Entries, Entry},
-    references::{self, Differing, Overlaps},
+    references::{self, DifferentReferences, Overlaps},
     text::decode,
 };
 
@@ -23,9 +23,9 @@ pub(super) fn recognises(text: &str) -> bool {
         .all(|tag| text.lines().any(|line| line.starts_with(tag)))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let text = decode(bytes).0;
-    let mut entries = Entries::of_payments(bytes);
+    let mut entries = Entries::for_payments(bytes);
     let mut account = "";
     let mut currency = "";
     let mut sum = None;
@@ -35,14 +35,14 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     let mut opening_line = 0;
     let mut opening_balance = "";
     let mut overlaps = Overlaps::default();
-    let mut tags = tags(&text).into_iter().peekable();
+    let mut tags = split_tags(&text).into_iter().peekable();
     while let Some((line, tag, lines)) = tags.next() {
         match &tag[..2] {
             "25" => account = lines[0],
             "28" => number = lines[0],
             "60" => {
                 currency = lines[0].get(7..10).unwrap_or_default();
-                sum = balance(lines[0]);
+                sum = parse_balance(lines[0]);
                 opening_line = line;
                 opening_balance = lines[0];
             }
@@ -52,25 +52,25 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                     text_lines.extend(more);
                 }
 
-                let mut entry = Entry::on(line);
-                let amount = movement(lines[0], &mut entry);
-                sum = sum.and_then(|sum: Decimal| sum.plus(amount?));
+                let mut entry = Entry::at_line(line);
+                let amount = read_statement_line(lines[0], &mut entry);
+                sum = sum.and_then(|sum: Decimal| sum.checked_add(amount?));
                 let first_text = text_lines.first().unwrap_or(&"");
                 entry
-                    .number("amount", amount)
-                    .text("account", account)
-                    .text("currency", currency)
-                    .text("note", &lines[1..].join(" "))
-                    .text("type_code", &type_code(lines[0], first_text));
+                    .add_number("amount", amount)
+                    .add_text("account", account)
+                    .add_text("currency", currency)
+                    .add_text("note", &lines[1..].join(" "))
+                    .add_text("type_code", &type_code(lines[0], first_text));
                 let is_out = amount.is_some_and(Decimal::is_negative);
-                details::describe(&text_lines, is_out, &mut entry);
+                details::parse_details(&text_lines, is_out, &mut entry);
 
                 // Some banks give the other account a line of its own.
                 if let Some(iban) = lines.get(1)
                     && is_iban(iban.trim())
                     && entry.get("counterparty_account").is_empty()
                 {
-                    entry.text("counterparty_account", iban);
+                    entry.add_text("counterparty_account", iban);
                 }
 
                 let key = [
@@ -90,7 +90,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                     entries.push(entry)?;
                 }
             }
-            "62" if sum.is_some() && sum != balance(lines[0]) => {
+            "62" if sum.is_some() && sum != parse_balance(lines[0]) => {
                 entries.skip(line, Reason::BalancesUnrelated {})
             }
             _ => {}
@@ -98,7 +98,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     }
 
     let mut imported = entries.finish(Format::Mt940)?;
-    references::identify(&mut imported.records, Differing::SaysNothing);
+    references::add_to_identities(&mut imported.records, DifferentReferences::Inconclusive);
     Ok(imported)
 }
 
@@ -113,7 +113,7 @@ fn is_iban(text: &str) -> bool {
 }
 
 /// Each tag with its line number and its lines.
-fn tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
+fn split_tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
     let mut tags: Vec<(u64, &str, Vec<&str>)> = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
         let tagged = line.strip_prefix(':').and_then(|line| line.split_once(':'));
@@ -135,8 +135,8 @@ fn is_tag(text: &str) -> bool {
 }
 
 /// Parses a balance such as `C260608EUR820,15`.
-fn balance(text: &str) -> Option<Decimal> {
-    let magnitude = plain_number(text.get(10..)?)?;
+fn parse_balance(text: &str) -> Option<Decimal> {
+    let magnitude = parse_plain_number(text.get(10..)?)?;
     Some(if text.starts_with('D') {
         magnitude.negated()
     } else {
@@ -146,12 +146,12 @@ fn balance(text: &str) -> Option<Decimal> {
 
 /// Reads `2606060609D7,40NTRFNONREF` (value date, booking day, direction, amount, type,
 /// references), and returns the amount.
-fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
+fn read_statement_line(text: &str, entry: &mut Entry) -> Option<Decimal> {
     let (days, rest) = text.split_at(text.find(|letter: char| !letter.is_ascii_digit())?);
-    let value_date = compact_day(&format!("{}{}", century(days), days.get(..6)?));
+    let value_date = parse_compact_date(&format!("{}{}", century(days), days.get(..6)?));
     entry
-        .day("date", booking_day(days).or(value_date))
-        .day("value_date", value_date);
+        .add_date("date", booking_day(days).or(value_date))
+        .add_date("value_date", value_date);
 
     let (direction, rest) = rest.split_at(rest.find(|letter: char| letter.is_ascii_digit())?);
     let (magnitude, rest) = rest.split_at(
@@ -161,17 +161,17 @@ fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     let references = rest.get(4..).unwrap_or_default();
     let (own_reference, bank_reference) = references.split_once("//").unwrap_or((references, ""));
     entry
-        .text("reference", own_reference.trim_start_matches("NONREF"))
-        .text("bank_reference", bank_reference);
+        .add_text("reference", own_reference.trim_start_matches("NONREF"))
+        .add_text("bank_reference", bank_reference);
 
     if direction.trim().starts_with('R') {
-        entry.text("reversal", "yes");
+        entry.add_text("reversal", "yes");
     }
 
     // A leading R marks a reversal. A trailing letter is the third letter of the currency.
     match direction.trim().as_bytes() {
-        [b'D', ..] | [b'R', b'C', ..] => plain_number(magnitude).map(Decimal::negated),
-        [b'C', ..] | [b'R', b'D', ..] => plain_number(magnitude),
+        [b'D', ..] | [b'R', b'C', ..] => parse_plain_number(magnitude).map(Decimal::negated),
+        [b'C', ..] | [b'R', b'D', ..] => parse_plain_number(magnitude),
         _ => None,
     }
 }

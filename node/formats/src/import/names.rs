@@ -14,8 +14,8 @@ use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use super::{
     digest::Digest,
+    field_text,
     limits::{FOREIGN_NAME_MAX_BYTES, SLUG_MAX_BYTES},
-    text_of,
 };
 
 /// The field that holds a file's own `id`, since that name is reserved for the record's id.
@@ -24,7 +24,7 @@ pub(super) const SOURCE_ID: &str = "source_id";
 /// Normalises a foreign name: `Číslo účtu` gives `cislo_uctu`, and `createdAt` gives `created_at`.
 /// Characters in `keep` are preserved. A long name is truncated and gets a digest. Returns `None`
 /// if no letter or digit remains.
-pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
+pub(super) fn normalise_name(foreign: &str, keep: &str) -> Option<String> {
     let mut plain = String::with_capacity(foreign.len());
     // Most cells of a table come here, and ASCII needs no decomposing.
     let unaccented: Cow<'_, str> = match foreign.is_ascii() {
@@ -72,23 +72,23 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
     } else {
         plain.to_owned()
     };
-    Some(fitting(plain, foreign))
+    Some(fit_name(plain, foreign))
 }
 
 /// Truncates `plain` if it is too long, and then appends a digest of the original name.
-pub(super) fn fitting(plain: String, original: &str) -> String {
+pub(super) fn fit_name(plain: String, original: &str) -> String {
     if plain.len() <= FOREIGN_NAME_MAX_BYTES {
         return plain;
     }
-    let digits = digits_of(original);
+    let digits = name_digest(original);
     format!(
         "{}_{digits}",
         &plain[..FOREIGN_NAME_MAX_BYTES - digits.len() - 1]
     )
 }
 
-pub(super) fn digits_of(name: &str) -> String {
-    Digest::of([name]).short()
+pub(super) fn name_digest(name: &str) -> String {
+    Digest::from_parts([name]).short_hex()
 }
 
 /// A readable id for a name: `Dr. Ida Köhnlein` gives `dr-ida-köhnlein`.
@@ -113,24 +113,24 @@ pub(super) fn slug(name: &str) -> Option<String> {
 }
 
 /// Maps column titles or member names to fields, with or without a schema.
-pub(super) struct Naming<'s> {
+pub(super) struct FieldNamer<'s> {
     by_name: HashMap<&'s str, &'s Field>,
-    by_other: HashMap<&'s str, &'s Field>,
+    by_alias: HashMap<&'s str, &'s Field>,
 }
 
-impl<'s> Naming<'s> {
+impl<'s> FieldNamer<'s> {
     pub(super) fn new(schema: Option<&'s Schema>) -> Self {
         let fields = || schema.into_iter().flat_map(|schema| &schema.fields);
         Self {
             by_name: fields().map(|field| (field.name.as_str(), field)).collect(),
-            by_other: fields()
+            by_alias: fields()
                 .flat_map(|field| field.also.iter().map(move |alias| (alias.as_str(), field)))
                 .collect(),
         }
     }
 
     pub(super) fn knows(&self, plain: &str) -> bool {
-        self.by_name.contains_key(plain) || self.by_other.contains_key(plain)
+        self.by_name.contains_key(plain) || self.by_alias.contains_key(plain)
     }
 
     /// Assigns a distinct field to each name. A field's own name wins over an alias, and the second
@@ -138,7 +138,7 @@ impl<'s> Naming<'s> {
     pub(super) fn assign(&self, plain: &[String]) -> Vec<(FieldName, Option<&'s Field>)> {
         let mut taken: HashSet<String> = HashSet::new();
         let mut assigned: Vec<Option<(String, Option<&'s Field>)>> = vec![None; plain.len()];
-        for lookup in [&self.by_name, &self.by_other] {
+        for lookup in [&self.by_name, &self.by_alias] {
             for (name, slot) in plain.iter().zip(&mut assigned) {
                 if slot.is_none()
                     && let Some(field) = lookup.get(name.as_str())
@@ -161,7 +161,7 @@ impl<'s> Naming<'s> {
                 let number = last_number.entry(base).or_insert(0);
                 loop {
                     *number += 1;
-                    let text = numbered(base, *number);
+                    let text = numbered_name(base, *number);
                     if taken.insert(text.clone()) {
                         return (text, self.by_name.get(base).copied());
                     }
@@ -180,7 +180,7 @@ impl<'s> Naming<'s> {
 const OWN_CARD: &str = "me";
 
 /// `base` for the first, `base_2` for the second.
-pub(super) fn numbered(base: &str, number: usize) -> String {
+pub(super) fn numbered_name(base: &str, number: usize) -> String {
     if number == 1 {
         base.to_owned()
     } else {
@@ -190,44 +190,44 @@ pub(super) fn numbered(base: &str, number: usize) -> String {
 
 /// Assigns unique ids within one file. Collisions are numbered in the order of the calls.
 #[derive(Default)]
-pub(super) struct Ids {
-    given: HashSet<String>,
+pub(super) struct IdAllocator {
+    assigned: HashSet<String>,
     last_number: HashMap<String, usize>,
-    seen: HashSet<(String, Digest)>,
+    named_records: HashSet<(String, Digest)>,
 }
 
-impl Ids {
+impl IdAllocator {
     /// The id of a record, or `None` for a duplicate of a named record. An unnamed record gets its
     /// `day` and a digest.
-    pub(super) fn give(
+    pub(super) fn allocate(
         &mut self,
         schema: Option<&Schema>,
         fields: &[(FieldName, Value)],
         day: Option<String>,
         content: Digest,
     ) -> Option<RecordId> {
-        let base = match schema.and_then(|schema| named_by(schema, fields)) {
+        let base = match schema.and_then(|schema| key_slug(schema, fields)) {
             Some(name) => {
-                if !self.seen.insert((name.clone(), content)) {
+                if !self.named_records.insert((name.clone(), content)) {
                     return None;
                 }
                 name
             }
             None => match day {
-                Some(day) => format!("{day}-{}", content.short()),
-                None => content.short(),
+                Some(day) => format!("{day}-{}", content.short_hex()),
+                None => content.short_hex(),
             },
         };
-        Some(self.numbered(base))
+        Some(self.allocate_numbered(base))
     }
 
     /// `base` for the first that asks for it, `base-2` for the second.
-    pub(super) fn numbered(&mut self, base: String) -> RecordId {
+    pub(super) fn allocate_numbered(&mut self, base: String) -> RecordId {
         // A cell that should hold a day may hold any text.
         let base = if RecordId::parse(&base).is_ok() {
             base
         } else {
-            super::record_name(&base)
+            super::derive_record_id(&base)
         };
         let number = self.last_number.entry(base.clone()).or_insert(0);
         loop {
@@ -237,7 +237,7 @@ impl Ids {
             } else {
                 format!("{base}-{number}")
             };
-            if id != OWN_CARD && self.given.insert(id.clone()) {
+            if id != OWN_CARD && self.assigned.insert(id.clone()) {
                 return RecordId::parse(&id)
                     .expect("slugs, days and digests are ids, and their numbers fit behind");
             }
@@ -246,11 +246,11 @@ impl Ids {
 }
 
 /// The slug of the first of the schema's keys for which the record has all fields.
-fn named_by(schema: &Schema, fields: &[(FieldName, Value)]) -> Option<String> {
+fn key_slug(schema: &Schema, fields: &[(FieldName, Value)]) -> Option<String> {
     schema.key.iter().find_map(|key| {
         let parts: Option<Vec<String>> = key
             .iter()
-            .map(|part| text_of(fields, part.as_str()))
+            .map(|part| field_text(fields, part.as_str()))
             .collect();
         slug(&parts?.join(" "))
     })
@@ -281,9 +281,9 @@ mod tests {
     use super::*;
 
     fn names(kind: &str, plain: &[&str]) -> Vec<String> {
-        let schema = Schema::of(&Kind::parse(kind).unwrap());
+        let schema = Schema::for_kind(&Kind::parse(kind).unwrap());
         let plain: Vec<_> = plain.iter().map(|name| (*name).to_owned()).collect();
-        Naming::new(schema)
+        FieldNamer::new(schema)
             .assign(&plain)
             .into_iter()
             .map(|(name, _)| name.as_str().to_owned())
@@ -308,11 +308,15 @@ mod tests {
             ("@type", "type"),
             ("Nr.", "nr"),
         ] {
-            assert_eq!(plain_name(foreign, "").as_deref(), Some(plain), "{foreign}");
+            assert_eq!(
+                normalise_name(foreign, "").as_deref(),
+                Some(plain),
+                "{foreign}"
+            );
         }
-        assert_eq!(plain_name("金額", ""), None);
+        assert_eq!(normalise_name("金額", ""), None);
         assert_eq!(
-            plain_name("x-phonetic-first-name", "-").as_deref(),
+            normalise_name("x-phonetic-first-name", "-").as_deref(),
             Some("x-phonetic-first-name")
         );
     }
@@ -320,8 +324,8 @@ mod tests {
     #[test]
     fn long_names_stay_distinct() {
         let long = "a".repeat(60);
-        let one = plain_name(&long, "").unwrap();
-        let two = plain_name(&format!("{long}b"), "").unwrap();
+        let one = normalise_name(&long, "").unwrap();
+        let two = normalise_name(&format!("{long}b"), "").unwrap();
         assert_eq!(one.len(), FOREIGN_NAME_MAX_BYTES);
         assert_ne!(one, two);
     }
@@ -361,8 +365,8 @@ mod tests {
         #[test]
         fn any_text_gives_a_field_name_or_none(text in any::<String>()) {
             for keep in ["", "-"] {
-                if let Some(name) = plain_name(&text, keep) {
-                    prop_assert!(FieldName::parse(&numbered(&name, 999)).is_ok(), "{name}");
+                if let Some(name) = normalise_name(&text, keep) {
+                    prop_assert!(FieldName::parse(&numbered_name(&name, 999)).is_ok(), "{name}");
                 }
             }
         }

@@ -8,20 +8,19 @@ use std::collections::{HashMap, HashSet};
 use allod_protocol::model::value::{Scalar, Value};
 
 use super::{
-    Encoded, Format, Hints, ImportError, ImportItem, Reason,
-    cell_parsing::{compact_day, plain_number},
+    EncodedImport, Format, Hints, ImportError, ImportItem, Reason,
+    cell_parsing::{parse_compact_date, parse_plain_number},
     csv::entries::{Entries, Entry},
-    field_name,
+    derive_field_name, field_text,
     markup::{Document, Tree},
     text::decode,
-    text_of,
 };
 
 /// The shortest `FITID` that is trusted. A shorter one is a counter, which the next download may
 /// restart.
-const IDENTIFIER_MIN: usize = 8;
+const IDENTIFIER_MIN_BYTES: usize = 8;
 /// The values of `TRNTYPE` that mean money out where amounts have no sign.
-const DEBITS: [&str; 9] = [
+const DEBIT_TYPES: [&str; 9] = [
     "DEBIT",
     "DIRECTDEBIT",
     "POS",
@@ -37,21 +36,21 @@ pub(super) fn recognises(text: &str) -> bool {
     text.starts_with("OFXHEADER") || (text.starts_with('<') && text.contains("<OFX>"))
 }
 
-pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let document = Document::parse(&decode(bytes).0)?;
-    let mut entries = Entries::of_payments(bytes);
+    let mut entries = Entries::for_payments(bytes);
     let mut payments = Vec::new();
     let mut account = "";
     let mut currency = "";
     for part in document
         .root()
-        .all(&["CURDEF", "ACCTID", "STMTTRN", "STMTTRNP", "INVTRAN"])
+        .find_all(&["CURDEF", "ACCTID", "STMTTRN", "STMTTRNP", "INVTRAN"])
     {
         let text = part.leaves().next().map_or("", |leaf| &leaf.text);
         match part.name() {
             "CURDEF" => currency = text,
             "ACCTID" => account = text,
-            "STMTTRN" => payments.push(payment(part, account, currency)),
+            "STMTTRN" => payments.push(read_payment(part, account, currency)),
             "STMTTRNP" => entries.skip(part.line(), Reason::Pending {}),
             other => {
                 let what = other.to_owned();
@@ -60,7 +59,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         }
     }
 
-    let payments = corrected(payments, &mut entries);
+    let payments = apply_corrections(payments, &mut entries);
     let unsigned_debit_line = first_unsigned_debit(&payments);
     let keys_of = |entry: &Entry| {
         [
@@ -79,8 +78,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         // payments of one day are numbered instead.
         let id = entry.get("fitid");
         let is_unique =
-            id.len() >= IDENTIFIER_MIN && keys_of(&entry).iter().all(|key| counts[key] == 1);
-        entry.given = is_unique.then(|| (format!("fitid {}", id.replace(':', " ")), id));
+            id.len() >= IDENTIFIER_MIN_BYTES && keys_of(&entry).iter().all(|key| counts[key] == 1);
+        entry.source_id = is_unique.then(|| (format!("fitid {}", id.replace(':', " ")), id));
         entries.push(entry)?;
     }
 
@@ -94,12 +93,14 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     entries.skip(line, Reason::UnsignedDebits {});
     // The signs are set last, so that a payment is identified by what its file says.
     let mut imported = entries.finish(Format::Ofx)?;
-    imported.records.edit(|_, payment| sign_by_type(payment));
+    imported
+        .records
+        .edit(|_, payment| set_sign_by_type(payment));
     Ok(imported)
 }
 
 /// The payments without those that another one replaces or cancels, and without the cancellations.
-fn corrected(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Entry> {
+fn apply_corrections(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Entry> {
     let key = |entry: &Entry, field: &str| (entry.get("account"), entry.get(field));
     let is_correction = |entry: &Entry| !entry.get("correctfitid").is_empty();
     let in_file: HashSet<_> = payments.iter().map(|entry| key(entry, "fitid")).collect();
@@ -138,9 +139,9 @@ fn first_unsigned_debit(payments: &[Entry]) -> Option<u64> {
     payments.iter().find(is_debit).map(Entry::line)
 }
 
-fn sign_by_type(payment: &mut ImportItem) {
-    let is_out = text_of(&payment.fields, "booking_text")
-        .is_some_and(|sort| DEBITS.contains(&sort.as_str()));
+fn set_sign_by_type(payment: &mut ImportItem) {
+    let is_out = field_text(&payment.fields, "booking_text")
+        .is_some_and(|sort| DEBIT_TYPES.contains(&sort.as_str()));
     for (name, value) in &mut payment.fields {
         if let ("amount", Value::Scalar(Scalar::Decimal(amount))) = (name.as_str(), value)
             && amount.is_negative() != is_out
@@ -150,10 +151,10 @@ fn sign_by_type(payment: &mut ImportItem) {
     }
 }
 
-fn payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
-    let mut entry = Entry::on(part.line());
-    let own_currency = part.text("CURRENCY/CURSYM");
-    entry.text("account", account).text(
+fn read_payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
+    let mut entry = Entry::at_line(part.line());
+    let own_currency = part.text_at("CURRENCY/CURSYM");
+    entry.add_text("account", account).add_text(
         "currency",
         if own_currency.is_empty() {
             currency
@@ -164,16 +165,16 @@ fn payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
     for leaf in part.leaves() {
         let text = leaf.text.trim();
         match leaf.name.as_str() {
-            "DTPOSTED" => entry.day("date", compact_day(text)),
-            "DTAVAIL" => entry.day("value_date", compact_day(text)),
-            "TRNAMT" => entry.number("amount", plain_number(text)),
-            "NAME" => entry.text("counterparty", text),
-            "MEMO" => entry.text("description", text),
-            "TRNTYPE" => entry.text("booking_text", text),
-            "REFNUM" => entry.text("reference", text),
-            "ACCTID" => entry.text("counterparty_account", text),
-            "BANKID" => entry.text("counterparty_bank", text),
-            other => entry.text(&field_name(other), text),
+            "DTPOSTED" => entry.add_date("date", parse_compact_date(text)),
+            "DTAVAIL" => entry.add_date("value_date", parse_compact_date(text)),
+            "TRNAMT" => entry.add_number("amount", parse_plain_number(text)),
+            "NAME" => entry.add_text("counterparty", text),
+            "MEMO" => entry.add_text("description", text),
+            "TRNTYPE" => entry.add_text("booking_text", text),
+            "REFNUM" => entry.add_text("reference", text),
+            "ACCTID" => entry.add_text("counterparty_account", text),
+            "BANKID" => entry.add_text("counterparty_bank", text),
+            other => entry.add_text(&derive_field_name(other), text),
         };
     }
     entry

@@ -1,10 +1,10 @@
 //! Opens a file in the sandbox to unpack it if it is an archive, summarise it if it is mail, or
 //! else detect its type.
 //!
-//! The child sends a [`Look`]. For mail, a count follows, and then one frame for each sender and
-//! person. For an archive, an [`Entry`] follows for each member, and then that member's bytes or
-//! mail. A health export is streamed too, and its condensed bytes take the place of its own,
-//! whether it is a member or not.
+//! The child sends a [`FileAnnouncement`]. For mail, a count follows, and then one frame for each
+//! sender and person. For an archive, an [`MemberAnnouncement`] follows for each member, and then
+//! that member's bytes or mail. A health export is streamed too, and its condensed bytes take the
+//! place of its own, whether it is a member or not.
 
 use std::io::{self, Read, Seek, SeekFrom};
 
@@ -13,31 +13,31 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Archive, LooksLike, Member,
-    archive::{arriving, unreadable},
+    archive::{sniff_unsupported, streaming},
     detect, health,
     limits::{
-        FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENING, SENDER_MAX_BYTES, SENDERS_MAX,
+        FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENER_LIMITS, SENDER_MAX_BYTES, SENDERS_MAX,
         SNIFF_MAX_BYTES,
     },
     mail::{self, Sender, Survey},
 };
 
 /// The sandbox job that opens a file.
-pub static OPEN: Job = Job::new("open", OPENING, work);
+pub static OPEN_JOB: Job = Job::new("open", OPENER_LIMITS, run_in_child);
 
 /// The largest JSON frame with a member's name, in which every byte may be escaped.
-const NOTE_MAX_BYTES: usize = 8 * MEMBER_NAME_MAX_BYTES;
+const ANNOUNCEMENT_MAX_BYTES: usize = 8 * MEMBER_NAME_MAX_BYTES;
 
 /// What the node asks the child to open.
 #[derive(Serialize, Deserialize)]
-struct Order {
+struct OpenRequest {
     name: String,
     known_bytes: u64,
 }
 
 /// The child's first frame, which says what follows.
 #[derive(Serialize, Deserialize)]
-enum Look {
+enum FileAnnouncement {
     Plain(Option<LooksLike>),
     Mail,
     Condensed,
@@ -46,14 +46,14 @@ enum Look {
 
 /// The frame that begins each member of an archive, with the member's name.
 #[derive(Serialize, Deserialize)]
-enum Entry {
+enum MemberAnnouncement {
     File(String),
     Mail(String),
     LeftOut(String, LooksLike),
 }
 
 /// What a file turned out to be.
-pub enum Inside<F> {
+pub enum Opened<F> {
     /// An ordinary file. It has its apparent type if no reader supports it.
     Plain(Option<LooksLike>),
     Mail(Survey),
@@ -68,7 +68,7 @@ pub struct Opener(Sandbox);
 
 impl Default for Opener {
     fn default() -> Self {
-        Self(Sandbox::of(&OPEN))
+        Self(Sandbox::new(&OPEN_JOB))
     }
 }
 
@@ -86,8 +86,8 @@ impl Opener {
         file: F,
         size_bytes: Option<u64>,
         known_bytes: u64,
-    ) -> Result<Inside<F>, Stopped> {
-        let request = Order {
+    ) -> Result<Opened<F>, Stopped> {
+        let request = OpenRequest {
             name: name.to_owned(),
             known_bytes,
         };
@@ -112,30 +112,30 @@ impl<F: Read + Seek> Iterator for Members<F> {
 }
 
 /// Reads and validates a child's result for a file.
-pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Inside<F>, Stopped> {
-    let opened = match stream.json(NOTE_MAX_BYTES)? {
-        Look::Plain(looks_like) => Inside::Plain(looks_like),
-        Look::Mail => Inside::Mail(receive_survey(&mut stream)?),
-        Look::Condensed => Inside::Condensed(stream.bytes(FILE_MAX_BYTES)?),
-        Look::Archive => return Ok(Inside::Archive(Members(Some(stream)))),
+pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Opened<F>, Stopped> {
+    let opened = match stream.require_json(ANNOUNCEMENT_MAX_BYTES)? {
+        FileAnnouncement::Plain(looks_like) => Opened::Plain(looks_like),
+        FileAnnouncement::Mail => Opened::Mail(receive_survey(&mut stream)?),
+        FileAnnouncement::Condensed => Opened::Condensed(stream.require_frame(FILE_MAX_BYTES)?),
+        FileAnnouncement::Archive => return Ok(Opened::Archive(Members(Some(stream)))),
     };
-    stream.end().map(|()| opened)
+    stream.require_end().map(|()| opened)
 }
 
 fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member>, Stopped> {
-    let member = match stream.next_json(NOTE_MAX_BYTES)? {
+    let member = match stream.next_json(ANNOUNCEMENT_MAX_BYTES)? {
         None => return Ok(None),
-        Some(Entry::File(name)) => Member {
+        Some(MemberAnnouncement::File(name)) => Member {
             name,
-            content: Ok(stream.bytes(FILE_MAX_BYTES)?),
+            content: Ok(stream.require_frame(FILE_MAX_BYTES)?),
             mail: None,
         },
-        Some(Entry::Mail(name)) => Member {
+        Some(MemberAnnouncement::Mail(name)) => Member {
             name,
             content: Err(LooksLike::Mail),
             mail: Some(receive_survey(stream)?),
         },
-        Some(Entry::LeftOut(name, looks_like)) => Member::left_out(name, looks_like),
+        Some(MemberAnnouncement::LeftOut(name, looks_like)) => Member::skipped(name, looks_like),
     };
     if member.name.len() > MEMBER_NAME_MAX_BYTES {
         Err(Stopped::Crashed)
@@ -146,7 +146,8 @@ fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member
 
 fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopped> {
     // The count of mails is a `u32`, so that no sum of them overflows.
-    let (mails, senders, people): (u32, usize, usize) = stream.json(NOTE_MAX_BYTES)?;
+    let (mails, senders, people): (u32, usize, usize) =
+        stream.require_json(ANNOUNCEMENT_MAX_BYTES)?;
     if senders.max(people) > SENDERS_MAX {
         return Err(Stopped::Output);
     }
@@ -156,21 +157,21 @@ fn receive_survey(stream: &mut Stream<impl Read + Seek>) -> Result<Survey, Stopp
         ..Survey::default()
     };
     for _ in 0..senders {
-        let sender: Sender = stream.json(SENDER_MAX_BYTES)?;
+        let sender: Sender = stream.require_json(SENDER_MAX_BYTES)?;
         survey.senders.insert(sender.sender.clone(), sender);
     }
 
     for _ in 0..people {
-        survey.people.insert(stream.json(SENDER_MAX_BYTES)?);
+        survey.people.insert(stream.require_json(SENDER_MAX_BYTES)?);
     }
     Ok(survey)
 }
 
-fn work(parent: &Parent) -> io::Result<()> {
-    let Order { name, known_bytes } = parent.order()?;
+fn run_in_child(parent: &Parent) -> io::Result<()> {
+    let OpenRequest { name, known_bytes } = parent.parameters()?;
     let mut file = parent.file();
     let mut beginning = Vec::new();
-    let looks_like = unreadable(&mut file, &name, &mut beginning);
+    let looks_like = sniff_unsupported(&mut file, &name, &mut beginning);
 
     if looks_like == Some(LooksLike::Mail) {
         let start = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
@@ -180,18 +181,18 @@ fn work(parent: &Parent) -> io::Result<()> {
             beginning = b"From \n\n".to_vec();
         }
         let Ok(survey) = Survey::read(&mut beginning.chain(file)) else {
-            return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
+            return parent.send_json(&FileAnnouncement::Plain(Some(LooksLike::Damaged)));
         };
 
-        parent.send_json(&Look::Mail)?;
+        parent.send_json(&FileAnnouncement::Mail)?;
         return send_survey(parent, &survey);
     }
 
     if looks_like.is_none() && detect::is_health_export(&beginning, &name) {
         let Ok(bytes) = health::condense(&mut beginning.chain(file)) else {
-            return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
+            return parent.send_json(&FileAnnouncement::Plain(Some(LooksLike::Damaged)));
         };
-        parent.send_json(&Look::Condensed)?;
+        parent.send_json(&FileAnnouncement::Condensed)?;
         return parent.send(&bytes);
     }
 
@@ -200,21 +201,21 @@ fn work(parent: &Parent) -> io::Result<()> {
         Some(size_bytes) => {
             file.rewind()?;
             if let Some(mut archive) = Archive::open(file, size_bytes) {
-                parent.send_json(&Look::Archive)?;
+                parent.send_json(&FileAnnouncement::Archive)?;
                 return archive.try_for_each(|member| send_member(parent, member));
             }
         }
-        None if arriving::recognises(&beginning) => {
-            parent.send_json(&Look::Archive)?;
-            let read = arriving::read(beginning.chain(file), &mut |member| {
+        None if streaming::recognises(&beginning) => {
+            parent.send_json(&FileAnnouncement::Archive)?;
+            let read = streaming::read(beginning.chain(file), &mut |member| {
                 send_member(parent, member)
             });
             return read
-                .or_else(|_| send_member(parent, Member::left_out(name, LooksLike::Damaged)));
+                .or_else(|_| send_member(parent, Member::skipped(name, LooksLike::Damaged)));
         }
         None => {}
     }
-    parent.send_json(&Look::Plain(looks_like))
+    parent.send_json(&FileAnnouncement::Plain(looks_like))
 }
 
 fn send_member(parent: &Parent, member: Member) -> io::Result<()> {
@@ -225,14 +226,14 @@ fn send_member(parent: &Parent, member: Member) -> io::Result<()> {
 
     match (member.mail, member.content) {
         (Some(survey), _) => {
-            parent.send_json(&Entry::Mail(name))?;
+            parent.send_json(&MemberAnnouncement::Mail(name))?;
             send_survey(parent, &survey)
         }
         (None, Ok(bytes)) => {
-            parent.send_json(&Entry::File(name))?;
+            parent.send_json(&MemberAnnouncement::File(name))?;
             parent.send(&bytes)
         }
-        (None, Err(looks_like)) => parent.send_json(&Entry::LeftOut(name, looks_like)),
+        (None, Err(looks_like)) => parent.send_json(&MemberAnnouncement::LeftOut(name, looks_like)),
     }
 }
 
@@ -249,13 +250,13 @@ fn send_survey(parent: &Parent, survey: &Survey) -> io::Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use allod_platform::sandbox::sent;
+    use allod_platform::sandbox::encode_frames;
 
     use super::*;
 
     fn members(frames: &[&[u8]]) -> Result<Vec<String>, Stopped> {
-        let bytes = sent(&[&[&b"\"Archive\""[..]], frames].concat());
-        let Inside::Archive(members) = receive(OPEN.replay(&bytes, b"PK"))? else {
+        let bytes = encode_frames(&[&[&b"\"Archive\""[..]], frames].concat());
+        let Opened::Archive(members) = receive(OPEN_JOB.replay(&bytes, b"PK"))? else {
             panic!("no archive")
         };
         members.map(|member| Ok(member?.name)).collect()

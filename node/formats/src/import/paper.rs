@@ -29,8 +29,9 @@ pub use self::guess::mail::is_about_money;
 pub(super) use self::invoice::{is_cii, is_ubl};
 pub use super::limits::PAPER_MAX_BYTES;
 use super::{
-    Encoded, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes, budget::label,
-    limits::PAPER_TEXT_MAX_BYTES, signature::signature, words::is_code,
+    EncodedImport, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,
+    budget::truncate_label, limits::PAPER_TEXT_MAX_BYTES, signature::detect_signature,
+    vocabulary::is_currency_code,
 };
 use crate::text::{plain, plain_lines};
 
@@ -44,15 +45,15 @@ const DISCOUNTS_MAX: usize = 4;
 pub struct Paper {
     /// The file's [`fingerprint`].
     pub original: String,
-    pub bytes: u64,
+    pub size_bytes: u64,
     pub file_name: String,
     pub format: Format,
-    pub reading: Reading,
+    pub content: PaperContent,
 }
 
 /// What a paper says.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Reading {
+pub struct PaperContent {
     pub category: Category,
     pub subtype: Option<Subtype>,
     /// The seller, as printed.
@@ -134,7 +135,7 @@ pub fn fingerprint(bytes: &[u8]) -> String {
 /// # Panics
 /// If that is not a fingerprint.
 #[must_use]
-pub fn record_of(fingerprint: &str) -> RecordPath {
+pub fn record_path_for(fingerprint: &str) -> RecordPath {
     format!("document/{}", &fingerprint[..ID_DIGITS])
         .parse()
         .expect("hex digits are an id")
@@ -143,14 +144,14 @@ pub fn record_of(fingerprint: &str) -> RecordPath {
 /// Guesses what a text says whose columns are separated by tabs. The rules are tested and fuzzed
 /// through this.
 #[must_use]
-pub fn guess(text: &str) -> Reading {
-    guess::reading(&rows::of_text(text)).checked()
+pub fn guess(text: &str) -> PaperContent {
+    guess::guess_content(&rows::from_text(text)).sanitised()
 }
 
 impl Paper {
     /// Describes a file by what was `parsed` from it. A PDF is a paper even if nothing was, but any
     /// other file must be an invoice.
-    fn of(bytes: &[u8], name: &str, parsed: Option<(Format, Reading)>) -> Option<Self> {
+    fn from_file(bytes: &[u8], name: &str, parsed: Option<(Format, PaperContent)>) -> Option<Self> {
         let (format, reading) = if is_pdf(bytes) {
             (
                 Format::Pdf,
@@ -159,26 +160,26 @@ impl Paper {
         } else {
             parsed.filter(|(format, _)| matches!(format, Format::Cii | Format::Ubl))?
         };
-        let file_name = label(&plain(name.rsplit(['/', '\\']).next().unwrap_or_default()));
+        let file_name = truncate_label(&plain(name.rsplit(['/', '\\']).next().unwrap_or_default()));
 
         Some(Self {
             original: fingerprint(bytes),
-            bytes: bytes.len() as u64,
+            size_bytes: bytes.len() as u64,
             file_name,
             format,
-            reading,
+            content: reading,
         })
     }
 
     #[must_use]
-    pub fn record(&self) -> RecordPath {
-        record_of(&self.original)
+    pub fn record_path(&self) -> RecordPath {
+        record_path_for(&self.original)
     }
 
     /// Whether it is a bill or a credit note.
     #[must_use]
     pub fn is_bill(&self) -> bool {
-        self.reading.category != Category::Other
+        self.content.category != Category::Other
     }
 
     /// The fields of its record.
@@ -190,32 +191,32 @@ impl Paper {
             "application/xml"
         };
         let of_file = [
-            ("media_type", text(media_type)),
-            ("file_name", text(&self.file_name)),
+            ("media_type", text_value(media_type)),
+            ("file_name", text_value(&self.file_name)),
             (
                 "bytes",
-                Some(Value::Scalar(Scalar::Integer(self.bytes.into()))),
+                Some(Value::Scalar(Scalar::Integer(self.size_bytes.into()))),
             ),
-            ("original", text(&self.original)),
+            ("original", text_value(&self.original)),
         ];
 
-        self.reading
+        self.content
             .fields(&self.title())
             .into_iter()
-            .chain(named(of_file))
+            .chain(present_fields(of_file))
             .collect()
     }
 
     /// Its record, as an import brings it.
     #[must_use]
-    pub fn item(&self) -> ImportItem {
-        let mut item = ImportItem::new(self.record(), self.fields());
-        item.identity.given = Some(format!("sha256:{}", self.original));
+    pub fn to_import_item(&self) -> ImportItem {
+        let mut item = ImportItem::new(self.record_path(), self.fields());
+        item.identity.source_id = Some(format!("sha256:{}", self.original));
         item
     }
 
     fn title(&self) -> String {
-        let parts: Vec<_> = [&self.reading.author, &self.reading.reference]
+        let parts: Vec<_> = [&self.content.author, &self.content.reference]
             .into_iter()
             .flatten()
             .cloned()
@@ -231,11 +232,11 @@ impl Paper {
     }
 }
 
-impl Reading {
+impl PaperContent {
     /// The fields of a record with these values and this title.
     #[must_use]
     pub fn fields(&self, title: &str) -> Vec<(FieldName, Value)> {
-        let optional_text = |value: &Option<String>| text(value.as_deref()?);
+        let optional_text = |value: &Option<String>| text_value(value.as_deref()?);
         let day = |day: Option<Date>| day.map(|day| Value::Scalar(Scalar::Date(day)));
         let money =
             |amount: Option<Decimal>| amount.map(|amount| Value::Scalar(Scalar::Decimal(amount)));
@@ -243,7 +244,7 @@ impl Reading {
             .direct_debit
             .then_some(Value::Scalar(Scalar::Boolean(true)));
         let values = [
-            ("category", text(self.category.as_str())),
+            ("category", text_value(self.category.as_str())),
             ("author", optional_text(&self.author)),
             ("reference", optional_text(&self.reference)),
             ("refers_to", optional_text(&self.refers_to)),
@@ -273,13 +274,18 @@ impl Reading {
             .map(|(until, amount)| (until.to_string(), Scalar::Decimal(*amount)));
         let discounts = (!self.discounts.is_empty()).then(|| Value::Map(discounts.collect()));
         let others = [
-            ("subtype", self.subtype.map(Subtype::as_str).and_then(text)),
+            (
+                "subtype",
+                self.subtype.map(Subtype::as_str).and_then(text_value),
+            ),
             ("discounts", discounts),
-            ("title", text(title)),
-            ("text", text(&self.text)),
+            ("title", text_value(title)),
+            ("text", text_value(&self.text)),
             ("guessed", guessed),
         ];
-        named(values).chain(named(others)).collect()
+        present_fields(values)
+            .chain(present_fields(others))
+            .collect()
     }
 
     /// Notes a discount of so many per cent of `base`, for a payment until this day.
@@ -295,7 +301,7 @@ impl Reading {
     }
 
     /// The day that is so many days after its date.
-    fn days_later(&self, days: &str) -> Option<Date> {
+    fn date_plus_days(&self, days: &str) -> Option<Date> {
         let date: jiff::civil::Date = self.date?.to_string().parse().ok()?;
         let days = days.trim().parse::<u8>().ok()?;
         let later = date.checked_add(jiff::Span::new().days(days)).ok()?;
@@ -303,7 +309,7 @@ impl Reading {
     }
 
     /// This reading without the values that are out of bounds or malformed.
-    fn checked(mut self) -> Self {
+    fn sanitised(mut self) -> Self {
         let text = plain_lines(&self.text);
         let text = text[..text.floor_char_boundary(PAPER_TEXT_MAX_BYTES)]
             .trim()
@@ -316,10 +322,14 @@ impl Reading {
             };
         }
 
-        let shorten =
-            |text: String| Some(label(plain_lines(&text).trim())).filter(|text| !text.is_empty());
-        let is_valid_day =
-            |is_valid_day: &Date| Value::Scalar(Scalar::Date(*is_valid_day)).checked().is_ok();
+        let shorten = |text: String| {
+            Some(truncate_label(plain_lines(&text).trim())).filter(|text| !text.is_empty())
+        };
+        let is_valid_day = |is_valid_day: &Date| {
+            Value::Scalar(Scalar::Date(*is_valid_day))
+                .validated()
+                .is_ok()
+        };
 
         // No sum of amounts below 10^15 overflows.
         let is_valid_amount = |amount: &Decimal| {
@@ -342,23 +352,23 @@ impl Reading {
             due: self.due.filter(is_valid_day),
             amount: self.amount.filter(is_valid_amount),
             payable: self.payable.filter(is_valid_amount),
-            currency: self.currency.filter(|currency| is_code(currency)),
+            currency: self.currency.filter(|currency| is_currency_code(currency)),
             iban: self
                 .iban
                 .as_deref()
-                .and_then(|ibans| iban::list(ibans.split(','))),
+                .and_then(|ibans| iban::join_valid(ibans.split(','))),
             text,
             ..self
         }
     }
 }
 
-fn text(text: &str) -> Option<Value> {
+fn text_value(text: &str) -> Option<Value> {
     (!text.is_empty()).then(|| Value::text(text))
 }
 
 /// The fields that have a value.
-fn named<const N: usize>(
+fn present_fields<const N: usize>(
     fields: [(&str, Option<Value>); N],
 ) -> impl Iterator<Item = (FieldName, Value)> {
     let name = |name| FieldName::parse(name).expect("the schema has this name");
@@ -382,14 +392,14 @@ impl Category {
 /// Whether a file is a PDF.
 #[must_use]
 pub fn is_pdf(bytes: &[u8]) -> bool {
-    pdf_within(bytes).is_some()
+    find_pdf(bytes).is_some()
 }
 
 /// A file from its PDF header on. Some web servers put a byte order mark or an empty line in front.
 ///
 /// Viewers allow any bytes there, up to 1,024. Such a file must also end as a PDF, so that an
 /// archive or a mail that holds one is not taken for it.
-fn pdf_within(bytes: &[u8]) -> Option<&[u8]> {
+fn find_pdf(bytes: &[u8]) -> Option<&[u8]> {
     let trimmed = bytes
         .strip_prefix(b"\xEF\xBB\xBF")
         .unwrap_or(bytes)
@@ -406,28 +416,28 @@ fn pdf_within(bytes: &[u8]) -> Option<&[u8]> {
 }
 
 /// Imports a paper in this process.
-pub(super) fn import(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn import(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let mut last = None;
     if bytes.len() <= PAPER_MAX_BYTES {
         parse(bytes, &mut |format, reading| last = Some((format, reading)));
     }
-    imported(bytes, Paper::of(bytes, hints.name, last))
+    to_import_result(bytes, Paper::from_file(bytes, hints.name, last))
 }
 
-fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> {
+fn to_import_result(bytes: &[u8], paper: Option<Paper>) -> Result<EncodedImport, ImportError> {
     if bytes.len() > PAPER_MAX_BYTES {
         return Err(ImportError::PaperTooLarge { bytes: bytes.len() });
     }
 
     let Some(paper) = paper else {
-        let looks_like = signature(bytes).unwrap_or(LooksLike::NoInvoice);
+        let looks_like = detect_signature(bytes).unwrap_or(LooksLike::NoInvoice);
         return Err(ImportError::NothingFound {
             looks_like,
             skipped: Vec::new(),
         });
     };
 
-    let records = [paper.item()].into_iter().collect();
+    let records = [paper.to_import_item()].into_iter().collect();
     Ok(Imported {
         format: paper.format,
         records,
@@ -438,12 +448,12 @@ fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> 
 }
 
 /// Calls `on_progress` each time that more of the file is known.
-fn parse(bytes: &[u8], on_progress: &mut dyn FnMut(Format, Reading)) {
-    if let Some(bytes) = pdf_within(bytes) {
+fn parse(bytes: &[u8], on_progress: &mut dyn FnMut(Format, PaperContent)) {
+    if let Some(bytes) = find_pdf(bytes) {
         pdf::read(bytes, &mut |reading| {
-            on_progress(Format::Pdf, reading.checked())
+            on_progress(Format::Pdf, reading.sanitised())
         });
     } else if let Some((format, reading)) = invoice::read(bytes) {
-        on_progress(format, reading.checked());
+        on_progress(format, reading.sanitised());
     }
 }

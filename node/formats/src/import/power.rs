@@ -11,7 +11,7 @@ use super::csv::entries::Entry;
 /// Converts the local times of one file to moments.
 pub(super) struct FrenchClock {
     zone: TimeZone,
-    seen: HashSet<Timestamp>,
+    used: HashSet<Timestamp>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -24,23 +24,23 @@ impl FrenchClock {
     pub(super) fn new() -> Self {
         Self {
             zone: TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").expect("this is a rule"),
-            seen: HashSet::new(),
+            used: HashSet::new(),
         }
     }
 
     /// Converts a local time, or returns `None` if the file has already used it. At the end of
     /// October one hour comes twice.
-    pub(super) fn next(&mut self, time: DateTime, order: SortOrder) -> Option<Timestamp> {
+    pub(super) fn resolve(&mut self, time: DateTime, order: SortOrder) -> Option<Timestamp> {
         let moments = self.zone.to_ambiguous_timestamp(time);
         let mut both = [moments.compatible().ok()?, moments.later().ok()?];
         if order == SortOrder::NewestFirst {
             both.reverse();
         }
-        both.into_iter().find(|moment| self.seen.insert(*moment))
+        both.into_iter().find(|moment| self.used.insert(*moment))
     }
 
     /// The reading of `minutes` from `start` on, at a mean power of `power` times `watts`.
-    pub(super) fn reading(
+    pub(super) fn interval_entry(
         &self,
         line: u64,
         start: Timestamp,
@@ -53,22 +53,22 @@ impl FrenchClock {
         let end = start.checked_add(SignedDuration::from_mins(minutes)).ok();
         let energy = power.and_then(|power| kilowatt_hours(power, watts * minutes));
 
-        let mut entry = electricity(line, day);
+        let mut entry = electricity_entry(line, day);
         entry
-            .moment("from", moment(start))
-            .moment("to", end.and_then(moment))
-            .number("amount", energy);
+            .add_moment("from", moment(start))
+            .add_moment("to", end.and_then(moment))
+            .add_number("amount", energy);
         entry
     }
 }
 
 /// A reading in kWh that still lacks its amount.
-pub(super) fn electricity(line: u64, day: Option<Date>) -> Entry {
-    let mut entry = Entry::on(line);
+pub(super) fn electricity_entry(line: u64, day: Option<Date>) -> Entry {
+    let mut entry = Entry::at_line(line);
     entry
-        .day("date", day)
-        .text("commodity", "electricity")
-        .text("unit", "kWh");
+        .add_date("date", day)
+        .add_text("commodity", "electricity")
+        .add_text("unit", "kWh");
     entry
 }
 
@@ -86,7 +86,7 @@ fn kilowatt_hours(power: Decimal, watt_minutes: i64) -> Option<Decimal> {
 }
 
 /// Parses `25/10/2026 02:30:00`, or the same time as a spreadsheet's date.
-pub(super) fn local_time(text: &str) -> Option<DateTime> {
+pub(super) fn parse_local_time(text: &str) -> Option<DateTime> {
     let forms = ["%d/%m/%Y %H:%M:%S", "%d/%m/%Y %H:%M", "%d/%m/%Y"];
     forms
         .iter()

@@ -3,14 +3,14 @@
 //! A split payment is one record, with its parts as fields.
 
 use super::{
-    Encoded, Format, Hints, ImportError, Reason, Topic, Understood,
-    cell_parsing::{Days, Numbers},
+    EncodedImport, Format, Hints, ImportError, Reason, Topic, Understood,
+    cell_parsing::{DateFormat, NumberFormat},
     csv::entries::{Entries, Entry},
     text::decode,
 };
 
 /// The sections that hold payments.
-const PAYMENTS: [&str; 5] = [
+const PAYMENT_SECTIONS: [&str; 5] = [
     "type:bank",
     "type:cash",
     "type:ccard",
@@ -18,7 +18,7 @@ const PAYMENTS: [&str; 5] = [
     "type:oth l",
 ];
 /// The lowercase names that programs give an account's opening balance.
-const OPENINGS: [&str; 9] = [
+const OPENING_BALANCE_NAMES: [&str; 9] = [
     "opening balance",
     "starting balance",
     "initial balance",
@@ -44,20 +44,23 @@ pub(super) fn recognises(text: &str) -> bool {
     })
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let text = decode(bytes).0;
-    let mut entries = Entries::of_payments(bytes);
-    let payments = payments(&text, &mut entries);
-    let mut days = Days::default();
-    let mut numbers = Numbers::default();
+    let mut entries = Entries::for_payments(bytes);
+    let payments = split_payments(&text, &mut entries);
+    let mut days = DateFormat::default();
+    let mut numbers = NumberFormat::default();
     for payment in &payments {
         days.observe(&payment.day());
         numbers.observe(payment.amount());
     }
 
-    let days = days.or_said(hints.map.and_then(|map| map.day_order()));
-    let numbers = hints.map.and_then(|map| map.point()).unwrap_or(numbers);
-    let number = |text: &str| numbers.amount(text).map(|amount| amount.signed());
+    let days = days.or_answer(hints.map.and_then(|map| map.day_order()));
+    let numbers = hints
+        .map
+        .and_then(|map| map.number_format())
+        .unwrap_or(numbers);
+    let number = |text: &str| numbers.parse_amount(text).map(|amount| amount.signed());
     for payment in payments {
         if payment.is_opening_balance() {
             entries.skip(payment.line, Reason::Balance {});
@@ -66,22 +69,29 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
 
         let day = payment.day();
         let amount = payment.amount();
-        if days.is_unclear(&day) {
-            return Err(Understood::ambiguous(Topic::Days, &day, hints.map));
+        if days.is_ambiguous(&day) {
+            return Err(Understood::ambiguity_error(Topic::Days, &day, hints.map));
         }
-        if numbers.is_unclear(amount) {
-            return Err(Understood::ambiguous(Topic::Decimal, amount, hints.map));
+        if numbers.is_ambiguous(amount) {
+            return Err(Understood::ambiguity_error(
+                Topic::Decimal,
+                amount,
+                hints.map,
+            ));
         }
 
         // Files go back to the 1980s. Quicken marks a year from 2000 on with an apostrophe.
         let is_old = matches!(day.as_bytes(), [.., b'/' | b'.' | b'-', b'8' | b'9', _])
             && !payment.part("D").is_some_and(|day| day.contains('\''));
-        let mut entry = Entry::on(payment.line);
-        entry.day("date", days.date(&day, Some(if is_old { 19 } else { 20 })));
+        let mut entry = Entry::at_line(payment.line);
+        entry.add_date(
+            "date",
+            days.parse_date(&day, Some(if is_old { 19 } else { 20 })),
+        );
         entry
-            .number("amount", number(amount))
-            .text("account", payment.account);
-        entry.text(
+            .add_number("amount", number(amount))
+            .add_text("account", payment.account);
+        entry.add_text(
             "counterparty_account",
             payment.other_account().unwrap_or_default(),
         );
@@ -99,16 +109,16 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             }
             match letter {
                 "D" | "T" | "U" => continue,
-                "P" => entry.text("counterparty", text),
-                "M" => entry.text("description", text),
-                "L" => entry.text("category", text),
-                "N" => entry.text("reference", text),
-                "C" => entry.text("cleared", text),
-                "A" => entry.text("address", text),
-                "S" => entry.text(&format!("split_{split}.category"), text),
-                "E" => entry.text(&format!("split_{split}.description"), text),
-                "$" => entry.number(&format!("split_{split}.amount"), number(text)),
-                _ => entry.text("note", &format!("{letter}{text}")),
+                "P" => entry.add_text("counterparty", text),
+                "M" => entry.add_text("description", text),
+                "L" => entry.add_text("category", text),
+                "N" => entry.add_text("reference", text),
+                "C" => entry.add_text("cleared", text),
+                "A" => entry.add_text("address", text),
+                "S" => entry.add_text(&format!("split_{split}.category"), text),
+                "E" => entry.add_text(&format!("split_{split}.description"), text),
+                "$" => entry.add_number(&format!("split_{split}.amount"), number(text)),
+                _ => entry.add_text("note", &format!("{letter}{text}")),
             };
         }
         entries.push(entry)?;
@@ -116,7 +126,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     entries.finish(Format::Qif)
 }
 
-fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
+fn split_payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
     let mut section = String::new();
     let mut account = "";
     let mut payments = Vec::new();
@@ -126,21 +136,21 @@ fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
             Some(("!", name)) => {
                 payments.extend(open.take());
                 section = name.to_lowercase();
-                if section.starts_with("type:") && !PAYMENTS.contains(&section.as_str()) {
+                if section.starts_with("type:") && !PAYMENT_SECTIONS.contains(&section.as_str()) {
                     let what = name.to_owned();
                     entries.skip(line, Reason::OtherThing { what });
                 }
             }
             Some(("^", _)) => payments.extend(open.take()),
             Some(("N", name)) if section == "account" => account = name,
-            Some((letter, value)) if PAYMENTS.contains(&section.as_str()) => {
+            Some((letter, value)) if PAYMENT_SECTIONS.contains(&section.as_str()) => {
                 let payment = open.get_or_insert_with(|| Payment {
                     line,
                     account,
                     parts: Vec::new(),
                 });
                 if letter == "T" && payment.part("T").is_some() {
-                    payments.push(payment.end_early(line));
+                    payments.push(payment.split_off_first(line));
                 }
                 payment.parts.push((letter, value));
             }
@@ -172,7 +182,7 @@ impl<'t> Payment<'t> {
 
     /// Splits two payments between which the `^` is missing. Returns the first, and becomes the
     /// second.
-    fn end_early(&mut self, line: u64) -> Self {
+    fn split_off_first(&mut self, line: u64) -> Self {
         let mut days = self
             .parts
             .iter()
@@ -200,7 +210,7 @@ impl<'t> Payment<'t> {
     fn is_opening_balance(&self) -> bool {
         let has_such_name = self
             .part("P")
-            .is_some_and(|payee| OPENINGS.contains(&payee.to_lowercase().as_str()));
+            .is_some_and(|payee| OPENING_BALANCE_NAMES.contains(&payee.to_lowercase().as_str()));
         has_such_name
             || self
                 .other_account()

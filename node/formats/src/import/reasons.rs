@@ -294,7 +294,7 @@ impl JsonFault {
     }
 
     /// Classifies an error message of `serde_json`.
-    pub(super) fn of(message: &str) -> Self {
+    pub(super) fn from_message(message: &str) -> Self {
         const BEGINNINGS: [(&str, JsonFault); 14] = [
             ("expected value", JsonFault::Value),
             ("expected ident", JsonFault::Value),

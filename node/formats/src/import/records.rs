@@ -20,16 +20,16 @@ use std::{
 
 use allod_protocol::model::path::Kind;
 
-use self::encoding::Label;
-pub(super) use self::{blocks::Blocks, encoding::Words};
+use self::encoding::RecordPrefix;
+pub(super) use self::{blocks::Blocks, encoding::Dictionary};
 use super::ImportItem;
 
-const SOUND: &str = "a record was encoded here, or checked when it came";
+const VALID_ENCODING: &str = "a record was encoded here, or checked when it came";
 
 /// A list of records. A method that takes an index panics if there is no such record.
 #[derive(Clone, Default)]
 pub struct Records {
-    words: Words,
+    dictionary: Dictionary,
     rows: Blocks,
     /// The record that is being encoded.
     scratch: Vec<u8>,
@@ -39,14 +39,14 @@ impl Records {
     /// Adds a record, which must keep the limits of records.
     pub fn push(&mut self, item: &ImportItem) {
         self.scratch.clear();
-        self.words.put_item(&mut self.scratch, item);
+        self.dictionary.put_item(&mut self.scratch, item);
         self.rows.push(&self.scratch);
     }
 
     /// Removes a record and returns it. Later records move up.
     pub fn remove(&mut self, index: usize) -> ImportItem {
         let item = self.get(index);
-        self.rows.places.remove(index);
+        self.rows.locations.remove(index);
         item
     }
 
@@ -81,12 +81,12 @@ impl Records {
 
     /// Keeps only the last of the records with the same kind, subject and identifier. For example,
     /// a payment may appear first as pending and again as booked.
-    pub fn keep_newest(&mut self) {
+    pub fn drop_superseded(&mut self) {
         let hasher = RandomState::new();
         let identified = self
             .labels()
             .enumerate()
-            .filter(|(_, label)| label.given.is_some());
+            .filter(|(_, label)| label.source_id.is_some());
         let mut hashed: Vec<_> = identified
             .map(|(index, label)| (hasher.hash_one(label), index))
             .collect();
@@ -104,7 +104,7 @@ impl Records {
 
     fn retain_where(&mut self, mask: &[bool]) {
         let mut mask = mask.iter();
-        self.rows.places.retain(|_| mask.next() == Some(&true));
+        self.rows.locations.retain(|_| mask.next() == Some(&true));
     }
 
     #[must_use]
@@ -121,9 +121,12 @@ impl Records {
     #[must_use]
     pub fn get(&self, index: usize) -> ImportItem {
         let mut bytes = self.rows.get(index);
-        let head = self.words.take_head(&mut bytes).expect(SOUND);
+        let head = self.dictionary.take_head(&mut bytes).expect(VALID_ENCODING);
         ImportItem {
-            fields: self.words.take_fields(&mut bytes, Some).expect(SOUND),
+            fields: self
+                .dictionary
+                .take_fields(&mut bytes, Some)
+                .expect(VALID_ENCODING),
             ..head
         }
     }
@@ -131,12 +134,12 @@ impl Records {
     /// Decodes some records without their fields. A record that is about somebody keeps them, since
     /// that person may have a number there.
     #[must_use]
-    pub fn heads(&self, indexes: Range<usize>) -> Vec<ImportItem> {
+    pub fn identifying_parts(&self, indexes: Range<usize>) -> Vec<ImportItem> {
         let head = |index| {
             let head = self
-                .words
+                .dictionary
                 .take_head(&mut self.rows.get(index))
-                .expect(SOUND);
+                .expect(VALID_ENCODING);
             if head.about.is_some() {
                 self.get(index)
             } else {
@@ -162,7 +165,7 @@ impl Records {
         kinds.extend(self.labels().map(|label| label.kind));
         kinds
             .iter()
-            .map(|kind| Kind::parse(kind).expect(SOUND))
+            .map(|kind| Kind::parse(kind).expect(VALID_ENCODING))
             .collect()
     }
 
@@ -176,13 +179,13 @@ impl Records {
         counts
     }
 
-    fn label(&self, index: usize) -> Label<'_> {
-        self.words
-            .take_label(&mut self.rows.get(index))
-            .expect(SOUND)
+    fn label(&self, index: usize) -> RecordPrefix<'_> {
+        self.dictionary
+            .take_prefix(&mut self.rows.get(index))
+            .expect(VALID_ENCODING)
     }
 
-    fn labels(&self) -> impl Iterator<Item = Label<'_>> {
+    fn labels(&self) -> impl Iterator<Item = RecordPrefix<'_>> {
         (0..self.len()).map(|index| self.label(index))
     }
 }

@@ -6,13 +6,13 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use super::{ImportItem, Records, digest::Digest, text_of};
+use super::{ImportItem, Records, digest::Digest, field_text};
 
 /// What it means that two equal payments in two files have different references.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Differing {
+pub(super) enum DifferentReferences {
     /// Statements overlap, and some banks renew their references at each download.
-    SaysNothing,
+    Inconclusive,
     /// A notice reports each payment only once, so they are different payments.
     TwoPayments,
 }
@@ -24,8 +24,11 @@ pub(super) fn is_reference(text: &str) -> bool {
 
 /// Adds the `bank_reference` to each payment's identity, unless it would match another payment of
 /// the file too.
-pub(super) fn identify(payments: &mut Records, differing: Differing) {
-    let keys: Vec<_> = payments.iter().map(|payment| marks_of(&payment)).collect();
+pub(super) fn add_to_identities(payments: &mut Records, differing: DifferentReferences) {
+    let keys: Vec<_> = payments
+        .iter()
+        .map(|payment| reference_keys(&payment))
+        .collect();
     let mut counts = HashMap::<&str, usize>::new();
     for key in keys.iter().flatten() {
         *counts.entry(key).or_default() += 1;
@@ -37,16 +40,16 @@ pub(super) fn identify(payments: &mut Records, differing: Differing) {
             .filter(|key| counts[key.as_str()] == 1)
             .cloned()
             .collect();
-        if differing == Differing::TwoPayments {
-            payment.identity.given = unique.first().map(|key| format!("notice:{key}"));
+        if differing == DifferentReferences::TwoPayments {
+            payment.identity.source_id = unique.first().map(|key| format!("notice:{key}"));
         }
-        payment.identity.likely.splice(..0, unique);
+        payment.identity.natural_keys.splice(..0, unique);
     });
 }
 
 /// One key for the booking day and one for the value date, since a notice may have only the second.
-fn marks_of(payment: &ImportItem) -> BTreeSet<String> {
-    let text = |name| text_of(&payment.fields, name);
+fn reference_keys(payment: &ImportItem) -> BTreeSet<String> {
+    let text = |name| field_text(&payment.fields, name);
     let Some(reference) = text("bank_reference").filter(|text| is_reference(text)) else {
         return BTreeSet::new();
     };
@@ -65,6 +68,10 @@ impl Overlaps {
     /// Whether another statement had this payment. Equal payments within one statement are not
     /// repeats.
     pub(super) fn is_repeated(&mut self, payment: [&str; 5], statement: u64) -> bool {
-        *self.0.entry(Digest::of(payment)).or_insert(statement) != statement
+        *self
+            .0
+            .entry(Digest::from_parts(payment))
+            .or_insert(statement)
+            != statement
     }
 }

@@ -3,7 +3,7 @@
 use super::{LooksLike, limits::SNIFF_MAX_BYTES, text};
 
 /// What a file is, if it is empty or binary.
-pub(super) fn signature(bytes: &[u8]) -> Option<LooksLike> {
+pub(super) fn detect_signature(bytes: &[u8]) -> Option<LooksLike> {
     const KNOWN: [(&[u8], LooksLike); 8] = [
         (b"%PDF", LooksLike::Pdf),
         (b"PK\x03\x04", LooksLike::Zip),
@@ -22,7 +22,7 @@ pub(super) fn signature(bytes: &[u8]) -> Option<LooksLike> {
         return Some(*looks_like);
     }
 
-    let is_utf_16 = !text::encoding(bytes).0.is_ascii_compatible();
+    let is_utf_16 = !text::detect_encoding(bytes).0.is_ascii_compatible();
     let head = &bytes[..bytes.len().min(SNIFF_MAX_BYTES)];
     (!is_utf_16 && head.contains(&0)).then_some(LooksLike::Binary)
 }

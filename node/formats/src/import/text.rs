@@ -14,7 +14,7 @@ use super::limits::ENCODING_SAMPLE_MAX_BYTES;
 
 /// `€ ‘ ’ “ ” – —`, the no-break space and `£ § °` in Windows-1252. The detector goes by language,
 /// so it can't judge these alone.
-const SIGNS: [u8; 11] = [
+const WINDOWS_1252_SYMBOLS: [u8; 11] = [
     0x80, 0x91, 0x92, 0x93, 0x94, 0x96, 0x97, 0xA0, 0xA3, 0xA7, 0xB0,
 ];
 
@@ -22,12 +22,14 @@ const SIGNS: [u8; 11] = [
 pub type EncodingName = &'static str;
 
 /// Deserialises such a name. One that the standard does not have becomes empty.
-pub(super) fn encoding_name<'de, D: Deserializer<'de>>(from: D) -> Result<EncodingName, D::Error> {
+pub(super) fn deserialize_encoding_name<'de, D: Deserializer<'de>>(
+    from: D,
+) -> Result<EncodingName, D::Error> {
     Ok(Encoding::for_label(String::deserialize(from)?.as_bytes()).map_or("", Encoding::name))
 }
 
 /// The encoding of `bytes`, and the length of their byte order mark.
-pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
+pub(super) fn detect_encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
     if let Some(marked) = Encoding::for_bom(bytes) {
         return marked;
     }
@@ -41,7 +43,7 @@ pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
     if is_utf_8(bytes) {
         (UTF_8, 0)
     } else {
-        (guess(bytes), 0)
+        (guess_legacy_encoding(bytes), 0)
     }
 }
 
@@ -59,18 +61,18 @@ fn is_utf_8(bytes: &[u8]) -> bool {
 
 /// Decodes a file, and returns its encoding too. Invalid bytes become U+FFFD.
 pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, &'static Encoding) {
-    let (encoding, bom_length) = encoding(bytes);
+    let (encoding, bom_length) = detect_encoding(bytes);
     (
         encoding.decode_without_bom_handling(&bytes[bom_length..]).0,
         encoding,
     )
 }
 
-fn guess(bytes: &[u8]) -> &'static Encoding {
+fn guess_legacy_encoding(bytes: &[u8]) -> &'static Encoding {
     if bytes
         .iter()
         .filter(|byte| !byte.is_ascii())
-        .all(|byte| SIGNS.contains(byte))
+        .all(|byte| WINDOWS_1252_SYMBOLS.contains(byte))
     {
         return WINDOWS_1252;
     }

@@ -38,15 +38,16 @@ use encoding_rs::Encoding;
 
 use self::{
     cards::{Card, Cards, Piece, begins_card},
-    property::{Content, OMITTED_YEAR, Property, soft_breaks},
+    property::{Content, OMITTED_YEAR, Property, count_soft_breaks},
 };
 use super::{
-    Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason,
-    cell_parsing::Days,
-    drafts::{Draft, Drafts, content_of, joined_name, uid},
+    Collector, EncodedImport, Format, Hints, ImportError, Notes, Position, Reason,
+    cell_parsing::DateFormat,
+    drafts::{Draft, Drafts, content_digest, joined_name, normalise_uid},
+    field_text,
     limits::PROPERTY_MAX_BYTES,
-    names::{fitting, numbered, plain_name},
-    text, text_of,
+    names::{fit_name, normalise_name, numbered_name},
+    text,
 };
 
 const NAME_PARTS: [&str; 5] = [
@@ -70,8 +71,8 @@ pub(super) fn recognises(text: &str) -> bool {
     text.lines().any(begins_card)
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let (encoding, bom_length) = text::encoding(bytes);
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
+    let (encoding, bom_length) = text::detect_encoding(bytes);
     let decoded;
     let body = if encoding.is_ascii_compatible() {
         &bytes[bom_length..]
@@ -96,20 +97,22 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         .kind
         .cloned()
         .unwrap_or_else(|| Kind::parse("contact").expect("a name"));
-    let mut collected = Collected::of(bytes);
-    let mut drafts = Drafts::of(&kind);
+    let mut collected = Collector::for_file(bytes);
+    let mut drafts = Drafts::new(&kind);
     for piece in Cards::new(body) {
         match piece {
             Piece::Broken { line, why: reason } => collected.skip(Position::Line(line), reason),
-            Piece::Card(card) => match record(&card, Schema::of(&kind), encoding, &mut collected) {
-                Some(draft) => drafts.push(draft)?,
-                None => collected.skip(Position::Line(card.line), Reason::EmptyCard {}),
-            },
+            Piece::Card(card) => {
+                match read_card(&card, Schema::for_kind(&kind), encoding, &mut collected) {
+                    Some(draft) => drafts.push(draft)?,
+                    None => collected.skip(Position::Line(card.line), Reason::EmptyCard {}),
+                }
+            }
         }
     }
 
-    drafts.keep_newest(&mut collected);
-    drafts.settle(&Reason::SameCard {}, &mut collected)?;
+    drafts.drop_older_versions(&mut collected);
+    drafts.collect_records(&Reason::SameCard {}, &mut collected)?;
     Ok(collected.finish(
         Format::VCard,
         Notes {
@@ -120,16 +123,16 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
 }
 
 /// Converts a card. Returns `None` if it is empty.
-fn record(
+fn read_card(
     card: &Card<'_>,
     schema: Option<&'static Schema>,
     encoding: &'static Encoding,
-    collected: &mut Collected,
+    collected: &mut Collector,
 ) -> Option<Draft> {
     let mut breaks = 0;
     let mut indented_breaks = 0;
     for line in &card.lines {
-        let (all, indented) = soft_breaks(line.raw);
+        let (all, indented) = count_soft_breaks(line.raw);
         breaks += all;
         indented_breaks += indented;
     }
@@ -142,7 +145,7 @@ fn record(
             let bytes = line.raw.len() as u64;
             let most = PROPERTY_MAX_BYTES as u64;
             collected.skip(position, Reason::PropertyTooLarge { bytes, most });
-        } else if let Some(property) = Property::read(line.raw, encoding, indents_soft_breaks) {
+        } else if let Some(property) = Property::parse(line.raw, encoding, indents_soft_breaks) {
             properties.push((position, property));
         } else {
             collected.skip(position, Reason::NoColon {});
@@ -152,22 +155,22 @@ fn record(
     let version = properties
         .iter()
         .find(|(_, property)| property.name == "VERSION")
-        .map(|(_, version)| version.text());
+        .map(|(_, version)| version.raw_text());
     let version = version.filter(|version| matches!(version.as_str(), "2.1" | "3.0" | "4.0"));
-    let mut builder = Reading {
+    let mut builder = CardBuilder {
         schema,
         fields: Vec::new(),
-        labels: labels(&mut properties),
-        ..Reading::default()
+        labels: extract_labels(&mut properties),
+        ..CardBuilder::default()
     };
 
     for (position, property) in properties {
-        let Some(content) = property.content(version.as_deref()) else {
+        let Some(content) = property.decode(version.as_deref()) else {
             let property = property.name;
             collected.skip(position, Reason::Unreadable { property });
             continue;
         };
-        for (name, value) in builder.fields_of(&property, content) {
+        for (name, value) in builder.convert_property(&property, content) {
             let is_full = builder.fields.len() >= FIELDS_PER_RECORD_MAX;
             if is_full {
                 let property = property.name;
@@ -176,14 +179,14 @@ fn record(
                 break;
             }
 
-            match collected.checked(value, &position, &property.name) {
+            match collected.check_value(value, &position, &property.name) {
                 Some(value) => builder.fields.push((name, value)),
                 None => break,
             }
         }
     }
 
-    builder.name_from_parts();
+    builder.add_name_from_parts();
     let fields = builder.fields;
     if fields
         .iter()
@@ -192,18 +195,18 @@ fn record(
         return None;
     }
 
-    let source_id = text_of(&fields, "uid").map(|text| uid(&text));
+    let source_id = field_text(&fields, "uid").map(|text| normalise_uid(&text));
     Some(Draft {
-        given: source_id,
-        number: None,
-        content: content_of(&fields),
-        place: Position::Line(card.line),
+        source_id,
+        weak_id: None,
+        content: content_digest(&fields),
+        position: Position::Line(card.line),
         fields,
     })
 }
 
 /// Extracts the group labels: `item1.X-ABLabel` labels `item1.TEL`.
-fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String> {
+fn extract_labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String> {
     let is_label = |property: &Property| property.name == "X-ABLABEL";
     let labelled = properties
         .iter()
@@ -214,7 +217,7 @@ fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String>
     let mut labels = HashMap::new();
     properties.retain(|(_, property)| match &property.group {
         Some(group) if is_label(property) && groups.contains(group) => {
-            let Some(Content::Text(text)) = property.content(None) else {
+            let Some(Content::Text(text)) = property.decode(None) else {
                 return true;
             };
 
@@ -236,7 +239,7 @@ fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String>
 
 /// The fields of one card, while its properties are converted.
 #[derive(Default)]
-struct Reading {
+struct CardBuilder {
     schema: Option<&'static Schema>,
     fields: Vec<(FieldName, Value)>,
     /// How many properties there were of each base name.
@@ -246,14 +249,18 @@ struct Reading {
     labels: HashMap<String, String>,
 }
 
-impl Reading {
+impl CardBuilder {
     /// Converts a property to its fields, whose names get the first number that is free.
-    fn fields_of(&mut self, property: &Property, content: Content) -> Vec<(FieldName, Value)> {
-        let known_name = known(&property.name);
-        let base = known_name.map_or_else(|| self.own_name(&property.name), str::to_owned);
+    fn convert_property(
+        &mut self,
+        property: &Property,
+        content: Content,
+    ) -> Vec<(FieldName, Value)> {
+        let known_name = known_base_name(&property.name);
+        let base = known_name.map_or_else(|| self.derive_base_name(&property.name), str::to_owned);
         let content = without_omitted_year(property, content);
         let is_bytes = matches!(content, Content::Bytes { .. });
-        let mut fields = values(&property.name, &base, content);
+        let mut fields = property_values(&property.name, &base, content);
         if fields.is_empty() {
             return Vec::new();
         }
@@ -292,7 +299,7 @@ impl Reading {
             fields.push(("label".to_owned(), Value::text(address_label)));
         }
 
-        let rest = property.rest();
+        let rest = property.remaining_parameters();
         let is_renamed = known_name.is_none() && property.name.to_ascii_lowercase() != base;
         if rest != property.name || is_renamed {
             fields.push((format!("{base}.property"), Value::text(rest)));
@@ -330,26 +337,26 @@ impl Reading {
     }
 
     /// The field of a property that we have no name for.
-    fn own_name(&self, name: &str) -> String {
+    fn derive_base_name(&self, name: &str) -> String {
         let plain =
-            plain_name(&name.to_ascii_lowercase(), "-").unwrap_or_else(|| "unnamed".to_owned());
+            normalise_name(&name.to_ascii_lowercase(), "-").unwrap_or_else(|| "unnamed".to_owned());
         let field = FieldName::parse(&plain).expect("plain names are field names");
         let is_reserved = field.is_id()
             || self
                 .schema
                 .is_some_and(|schema| schema.field(&field).is_some());
         if is_reserved {
-            fitting(format!("vcard-{plain}"), name)
+            fit_name(format!("vcard-{plain}"), name)
         } else {
             plain
         }
     }
 
     /// Builds the name from its parts if the card has no FN, which version 2.1 allows.
-    fn name_from_parts(&mut self) {
+    fn add_name_from_parts(&mut self) {
         let name = joined_name(&self.fields);
         if !name.is_empty()
-            && text_of(&self.fields, "name").is_none()
+            && field_text(&self.fields, "name").is_none()
             && self.fields.len() < FIELDS_PER_RECORD_MAX
         {
             self.fields.insert(
@@ -385,13 +392,13 @@ fn media_type(property: &str, word: &str) -> String {
 /// `street` and 2 give `street_2`; `photo.media_type` and 2 give `photo_2.media_type`.
 fn number_within(name: &str, number: usize) -> String {
     match name.split_once('.') {
-        Some((base, rest)) => format!("{}.{rest}", numbered(base, number)),
-        None => numbered(name, number),
+        Some((base, rest)) => format!("{}.{rest}", numbered_name(base, number)),
+        None => numbered_name(name, number),
     }
 }
 
 /// The base name of the properties that we know.
-fn known(property: &str) -> Option<&'static str> {
+fn known_base_name(property: &str) -> Option<&'static str> {
     Some(match property {
         "FN" => "name",
         "N" => "name_parts",
@@ -420,7 +427,7 @@ fn known(property: &str) -> Option<&'static str> {
 }
 
 /// The names, without numbers, and values of a property; none if it is blank.
-fn values(property: &str, base: &str, content: Content) -> Vec<(String, Value)> {
+fn property_values(property: &str, base: &str, content: Content) -> Vec<(String, Value)> {
     let single = |name: &str, value: Value| vec![(name.to_owned(), value)];
     match content {
         Content::Bytes { bytes, media_type } => {
@@ -458,11 +465,11 @@ fn values(property: &str, base: &str, content: Content) -> Vec<(String, Value)> 
         },
         Content::Text(text) if text.trim().is_empty() => Vec::new(),
         Content::Text(text) => match property {
-            "BDAY" | "ANNIVERSARY" => match date_of(&text) {
+            "BDAY" | "ANNIVERSARY" => match parse_date(&text) {
                 Some(date) => single(base, Value::Scalar(Scalar::Date(date))),
                 None => single(&format!("{base}_text"), Value::text(text)),
             },
-            "REV" => match moment_of(&text) {
+            "REV" => match parse_moment(&text) {
                 Some(moment) => single(base, Value::Scalar(Scalar::Instant(moment))),
                 None => single(&format!("{base}_text"), Value::text(text)),
             },
@@ -490,27 +497,27 @@ fn named_parts(names: &[&str], parts: Vec<String>) -> Vec<(String, Value)> {
 }
 
 /// Parses a complete date such as `1977-11-09` or `19771109`, which a time of midnight may follow.
-fn date_of(text: &str) -> Option<allod_protocol::model::value::Date> {
+fn parse_date(text: &str) -> Option<allod_protocol::model::value::Date> {
     let (day, clock) = text.trim().split_once('T').unwrap_or((text.trim(), ""));
     let midnight = clock
         .chars()
         .all(|letter| matches!(letter, '0' | ':' | 'Z'));
     if midnight {
-        Days::default().date(day, None)
+        DateFormat::default().parse_date(day, None)
     } else {
         None
     }
 }
 
 /// A moment, also in the short form `20260203T101500Z`.
-fn moment_of(text: &str) -> Option<Moment> {
+fn parse_moment(text: &str) -> Option<Moment> {
     let text = text.trim();
     if let Some(moment) = Moment::parse(text) {
         return Some(moment);
     }
 
     let (day, clock) = text.split_once('T')?;
-    let date = Days::default().date(day, None)?;
+    let date = DateFormat::default().parse_date(day, None)?;
     let digits = clock.get(..6)?;
     let zone = clock.get(6..)?;
     if !digits.bytes().all(|byte| byte.is_ascii_digit()) {

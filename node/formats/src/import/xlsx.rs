@@ -11,7 +11,7 @@ use calamine::{DataRef, Reader, Xlsx};
 use zip::ZipArchive;
 
 use super::{
-    Encoded, Format, Hints, ImportError, LooksLike, Position, Reason, Skipped, Topic, detect,
+    EncodedImport, Format, Hints, ImportError, LooksLike, Position, Reason, Skipped, Topic, detect,
     limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
 };
 
@@ -26,21 +26,21 @@ struct FailedSheet {
     error: ImportError,
 }
 
-pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
-    refuse_bombs(bytes)?;
+pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
+    reject_zip_bomb(bytes)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
-    let mut merged = None::<Encoded>;
+    let mut merged = None::<EncodedImport>;
     let mut failed = Vec::new();
     let mut remaining_bytes = FILE_MAX_BYTES;
     let mut any_mapped = false;
     for name in workbook.sheet_names() {
-        let text = table(&mut workbook, &name, remaining_bytes)?;
+        let text = sheet_to_csv(&mut workbook, &name, remaining_bytes)?;
         remaining_bytes -= text.len();
         if text.is_empty() {
             continue;
         }
 
-        let format = detect::format(text.as_bytes(), "").unwrap_or(Format::Csv);
+        let format = detect::detect_format(text.as_bytes(), "").unwrap_or(Format::Csv);
         let read_with_map = |map| {
             let hints = Hints {
                 name: &name,
@@ -60,7 +60,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         any_mapped |= is_mapped;
         match (sheet, &mut merged) {
             (Ok(sheet), None) => {
-                merged = Some(Encoded {
+                merged = Some(EncodedImport {
                     format: Format::Xlsx,
                     ..sheet
                 })
@@ -122,7 +122,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
 }
 
 /// Fails if the parts really unpack to too much, whatever sizes they claim.
-fn refuse_bombs(bytes: &[u8]) -> Result<(), ImportError> {
+fn reject_zip_bomb(bytes: &[u8]) -> Result<(), ImportError> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
     let mut remaining_bytes = FILE_MAX_BYTES as u64;
     for index in 0..archive.len() {
@@ -140,7 +140,7 @@ fn refuse_bombs(bytes: &[u8]) -> Result<(), ImportError> {
 
 /// Converts a sheet to text of at most `max_bytes` bytes, with `;` between cells. It is read cell
 /// by cell, so that two distant cells can't fill the memory.
-fn table(
+fn sheet_to_csv(
     workbook: &mut Xlsx<Cursor<&[u8]>>,
     name: &str,
     max_bytes: usize,
@@ -155,7 +155,7 @@ fn table(
     let mut column = 0;
     let mut width = 0;
     while let Some(cell) = cells.next_cell().map_err(|_| DAMAGED)? {
-        let cell_text = written(cell.get_value());
+        let cell_text = format_cell(cell.get_value());
         let (next_row, next_column) = cell.get_position();
         let next_row = next_row as usize;
         let next_column = next_column as usize;
@@ -191,7 +191,7 @@ fn table(
 }
 
 /// A cell as it would stand in a CSV file.
-fn written(cell: &DataRef<'_>) -> String {
+fn format_cell(cell: &DataRef<'_>) -> String {
     let quoted = |text: &str| {
         let text = text.trim().replace(['\r', '\n'], " ");
         if text.contains([';', '"']) {

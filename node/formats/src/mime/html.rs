@@ -3,7 +3,7 @@
 use itertools::Itertools;
 
 /// The entities of European mail that are no accented letter.
-const SIGNS: [(&str, char); 16] = [
+const NAMED_ENTITIES: [(&str, char); 16] = [
     ("amp", '&'),
     ("lt", '<'),
     ("gt", '>'),
@@ -31,7 +31,7 @@ const ACCENTS: [(&str, char); 6] = [
 ];
 
 /// Strips the tags, and begins a new line at each block element.
-pub(super) fn text(html: &str) -> String {
+pub(super) fn to_text(html: &str) -> String {
     let lower = html.to_ascii_lowercase();
     let mut text = String::new();
     let mut position = 0;
@@ -64,17 +64,17 @@ pub(super) fn text(html: &str) -> String {
 
     text.push_str(&html[position..].replace(['\r', '\n'], " "));
     text.lines()
-        .map(|line| unescaped(&line.split_whitespace().join(" ")))
+        .map(|line| decode_entities(&line.split_whitespace().join(" ")))
         .join("\n")
 }
 
-fn unescaped(line: &str) -> String {
+fn decode_entities(line: &str) -> String {
     let mut pieces = line.split('&');
     let mut text = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
         let known = piece
             .split_once(';')
-            .and_then(|(name, rest)| Some((entity(name)?, rest)));
+            .and_then(|(name, rest)| Some((decode_entity(name)?, rest)));
         let (letter, rest) = known.unwrap_or(('&', piece));
         text.push(letter);
         text.push_str(rest);
@@ -82,7 +82,7 @@ fn unescaped(line: &str) -> String {
     text
 }
 
-fn entity(name: &str) -> Option<char> {
+fn decode_entity(name: &str) -> Option<char> {
     if let Some(number) = name.strip_prefix('#') {
         let hexadecimal = number
             .strip_prefix(['x', 'X'])
@@ -96,7 +96,7 @@ fn entity(name: &str) -> Option<char> {
             .find(|(known, _)| name.get(1..) == Some(known))?;
         unicode_normalization::char::compose(name.chars().next()?, *accent)
     };
-    SIGNS
+    NAMED_ENTITIES
         .iter()
         .find(|(known, _)| *known == name)
         .map(|(_, sign)| *sign)

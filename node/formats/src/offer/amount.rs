@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use allod_protocol::{model::value::Decimal, wire::offer::is_amount};
+use allod_protocol::{model::value::Decimal, wire::offer::is_valid_amount};
 
 /// Hundredths of a currency's unit.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,9 +19,9 @@ impl Amount {
     pub fn parse(text: &str) -> Option<Self> {
         let (number, code) = text.trim().split_once(' ')?;
         let millionths = Decimal::parse(number)
-            .filter(|number| is_amount(*number))?
+            .filter(|number| is_valid_amount(*number))?
             .millionths()?;
-        let currency = self::currency(code.trim_start())?;
+        let currency = self::parse_currency(code.trim_start())?;
         (millionths % 10_000 == 0).then_some(Self {
             cents: millionths / 10_000,
             currency,
@@ -30,14 +30,14 @@ impl Amount {
 
     /// Its number with two decimals, such as `620.00`.
     #[must_use]
-    pub fn number(&self) -> String {
+    pub fn format_number(&self) -> String {
         let sign = if self.cents < 0 { "-" } else { "" };
         let cents = self.cents.unsigned_abs();
         format!("{sign}{}.{:02}", cents / 100, cents % 100)
     }
 
     #[must_use]
-    pub fn decimal(&self) -> Decimal {
+    pub fn to_decimal(&self) -> Decimal {
         Decimal::new(self.cents, 2)
     }
 
@@ -57,12 +57,12 @@ impl Amount {
 
 impl fmt::Display for Amount {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.number(), self.currency)
+        write!(f, "{} {}", self.format_number(), self.currency)
     }
 }
 
 /// Reads a currency's code in either case.
-pub(super) fn currency(code: &str) -> Option<String> {
+pub(super) fn parse_currency(code: &str) -> Option<String> {
     (code.len() == 3 && code.bytes().all(|byte| byte.is_ascii_alphabetic()))
         .then(|| code.to_ascii_uppercase())
 }

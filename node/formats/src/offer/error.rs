@@ -15,7 +15,7 @@ pub struct OfferError {
 }
 
 impl OfferError {
-    pub(super) fn of_file(fault: Fault, detail: String) -> Self {
+    pub(super) fn for_whole_file(fault: Fault, detail: String) -> Self {
         Self {
             member: String::new(),
             fault,

@@ -28,7 +28,7 @@ const FILES: [&str; Category::COUNT] = [
 pub struct Fact {
     pub name: String,
     /// Text, boolean, integer, or decimal for an amount in the offer's currency.
-    #[serde(rename = "type", deserialize_with = "type_by_word")]
+    #[serde(rename = "type", deserialize_with = "deserialize_type")]
     pub of: Type,
     en: String,
     fr: String,
@@ -47,7 +47,7 @@ impl Fact {
 
 /// The facts of a category, in the order in which they are shown.
 #[must_use]
-pub fn of(category: Category) -> &'static [Fact] {
+pub fn for_category(category: Category) -> &'static [Fact] {
     #[derive(Deserialize)]
     struct File {
         facts: Vec<Fact>,
@@ -57,6 +57,6 @@ pub fn of(category: Category) -> &'static [Fact] {
     &ALL[category as usize].facts
 }
 
-fn type_by_word<'de, D: Deserializer<'de>>(from: D) -> Result<Type, D::Error> {
+fn deserialize_type<'de, D: Deserializer<'de>>(from: D) -> Result<Type, D::Error> {
     Type::parse(&String::deserialize(from)?).ok_or_else(|| D::Error::custom("not a type"))
 }

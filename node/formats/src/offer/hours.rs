@@ -22,8 +22,8 @@ impl HourRange {
         let range = |text: &str| {
             let (from, to) = text.split_once(['-', '–'])?;
             Some(Self {
-                from_minute: minute_of(from)?,
-                to_minute: minute_of(to)?,
+                from_minute: parse_minute_of_day(from)?,
+                to_minute: parse_minute_of_day(to)?,
             })
         };
         let ranges: Vec<Self> = text
@@ -52,14 +52,14 @@ impl fmt::Display for HourRange {
         write!(
             f,
             "{}-{}",
-            time_of(self.from_minute),
-            time_of(self.to_minute)
+            format_minute_of_day(self.from_minute),
+            format_minute_of_day(self.to_minute)
         )
     }
 }
 
 /// Reads `06:30`, `6h30` or `6h`. `24:00` is midnight.
-pub(super) fn minute_of(text: &str) -> Option<u16> {
+pub(super) fn parse_minute_of_day(text: &str) -> Option<u16> {
     let (hour, minute) = text.trim().split_once([':', 'h', 'H'])?;
     let minute = if text.trim().ends_with(['h', 'H']) && minute.is_empty() {
         "00"
@@ -78,6 +78,6 @@ pub(super) fn minute_of(text: &str) -> Option<u16> {
     (minute_of_day <= DAY_MINUTES).then_some(minute_of_day % DAY_MINUTES)
 }
 
-pub(super) fn time_of(minute: u16) -> String {
+pub(super) fn format_minute_of_day(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }

@@ -12,14 +12,14 @@ use crate::text::plain;
 
 /// A JSON value and its path, such as `price.rates[0].from`.
 pub(super) struct Member<'j> {
-    place: String,
+    path: String,
     pub(super) json: &'j Json,
 }
 
 impl<'j> Member<'j> {
     pub(super) fn root(json: &'j Json) -> Self {
         Self {
-            place: String::new(),
+            path: String::new(),
             json,
         }
     }
@@ -30,7 +30,7 @@ impl<'j> Member<'j> {
 
     fn error_with(&self, fault: Fault, detail: String) -> OfferError {
         OfferError {
-            member: self.place.clone(),
+            member: self.path.clone(),
             fault,
             detail,
         }
@@ -38,19 +38,19 @@ impl<'j> Member<'j> {
 
     fn child(&self, name: &str) -> Self {
         let shown: String = plain(name).chars().take(NAME_MAX_BYTES).collect();
-        let path = if self.place.is_empty() {
+        let path = if self.path.is_empty() {
             shown
         } else {
-            format!("{}.{shown}", self.place)
+            format!("{}.{shown}", self.path)
         };
         Self {
-            place: path,
+            path,
             json: &self.json[name],
         }
     }
 
     /// Checks that it is an object with no other members than these.
-    pub(super) fn object(self, known: &[&str]) -> Result<Self, OfferError> {
+    pub(super) fn require_object(self, known: &[&str]) -> Result<Self, OfferError> {
         let members = self
             .json
             .as_object()
@@ -73,7 +73,7 @@ impl<'j> Member<'j> {
     }
 
     /// Reads the list of this name, in which nothing may stand twice.
-    pub(super) fn list<T: PartialEq>(
+    pub(super) fn read_list<T: PartialEq>(
         &self,
         name: &str,
         read: impl Fn(Self) -> Result<T, OfferError>,
@@ -91,7 +91,7 @@ impl<'j> Member<'j> {
         let mut values = Vec::new();
         for (index, json) in items.iter().enumerate() {
             let item = || Self {
-                place: format!("{}[{index}]", list.place),
+                path: format!("{}[{index}]", list.path),
                 json,
             };
             let value = read(item())?;
@@ -104,7 +104,7 @@ impl<'j> Member<'j> {
     }
 
     /// Reads a text with `parse`. Anything else is this `fault`.
-    pub(super) fn parsed<T>(
+    pub(super) fn parse_text<T>(
         &self,
         fault: Fault,
         parse: impl FnOnce(&str) -> Option<T>,
@@ -116,7 +116,7 @@ impl<'j> Member<'j> {
     }
 
     /// Reads one of a few words.
-    pub(super) fn word<T>(
+    pub(super) fn read_keyword<T>(
         &self,
         known: impl IntoIterator<Item = &'static str>,
         parse: impl FnOnce(&str) -> Option<T>,
@@ -125,12 +125,12 @@ impl<'j> Member<'j> {
         self.json.as_str().and_then(parse).ok_or_else(error)
     }
 
-    pub(super) fn name(&self) -> Result<String, OfferError> {
-        self.line(NAME_MAX_BYTES)
+    pub(super) fn read_name(&self) -> Result<String, OfferError> {
+        self.read_line(NAME_MAX_BYTES)
     }
 
     /// Reads one line of text that is not empty.
-    pub(super) fn line(&self, max_bytes: usize) -> Result<String, OfferError> {
+    pub(super) fn read_line(&self, max_bytes: usize) -> Result<String, OfferError> {
         let fits = |text: &&str| (1..=max_bytes).contains(&text.len()) && plain(text) == *text;
         let text = self.json.as_str().map(str::trim).filter(fits);
         text.map(str::to_owned)
@@ -139,13 +139,13 @@ impl<'j> Member<'j> {
 
     /// Reads a number or its text by the digits. It is below 10⁹, not negative, and has six
     /// decimals at most.
-    pub(super) fn number(&self) -> Result<Decimal, OfferError> {
+    pub(super) fn read_number(&self) -> Result<Decimal, OfferError> {
         let number = match self.json {
             Json::Number(number) => Decimal::parse(&number.to_string()),
             other => other.as_str().and_then(Decimal::parse),
         };
         number
-            .filter(|number| allod_protocol::wire::offer::is_amount(*number))
+            .filter(|number| allod_protocol::wire::offer::is_valid_amount(*number))
             .ok_or_else(|| self.error(Fault::Number))
     }
 }

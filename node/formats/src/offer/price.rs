@@ -7,27 +7,32 @@ use allod_protocol::{
 use serde_json::{Value as Json, json};
 
 use super::{
-    amount::currency,
+    amount::parse_currency,
     error::{Fault, OfferError},
-    hours::{minute_of, time_of},
+    hours::{format_minute_of_day, parse_minute_of_day},
     member::Member,
 };
 use crate::time_text;
 
 pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
-    let price = price.object(&["currency", "once", "monthly", "kwh", "zone", "rates"])?;
+    let price = price.require_object(&["currency", "once", "monthly", "kwh", "zone", "rates"])?;
     let code = price
         .required("currency")?
-        .parsed(Fault::Currency, currency)?;
-    let read_amount = |name| price.get(name).map(|amount| amount.number()).transpose();
+        .parse_text(Fault::Currency, parse_currency)?;
+    let read_amount = |name| {
+        price
+            .get(name)
+            .map(|amount| amount.read_number())
+            .transpose()
+    };
     let once = read_amount("once")?;
     let monthly = read_amount("monthly")?;
     let kwh = read_amount("kwh")?;
-    let rates = price.list("rates", rate)?.unwrap_or_default();
-    let zone_name = |name: &str| Some(time_text::zone(name)?.iana_name()?.to_owned());
+    let rates = price.read_list("rates", read_rate)?.unwrap_or_default();
+    let zone_name = |name: &str| Some(time_text::find_zone(name)?.iana_name()?.to_owned());
     let zone = price
         .get("zone")
-        .map(|zone| zone.parsed(Fault::Zone, zone_name))
+        .map(|zone| zone.parse_text(Fault::Zone, zone_name))
         .transpose()?;
 
     if !rates.is_empty() {
@@ -52,15 +57,18 @@ pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
     })
 }
 
-fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
-    let rate = rate.object(&["from", "to", "hours", "days", "kwh"])?;
-    let minute = |name| rate.required(name)?.parsed(Fault::Time, minute_of);
+fn read_rate(rate: Member<'_>) -> Result<Rate, OfferError> {
+    let rate = rate.require_object(&["from", "to", "hours", "days", "kwh"])?;
+    let minute = |name| {
+        rate.required(name)?
+            .parse_text(Fault::Time, parse_minute_of_day)
+    };
     let read_day_bit = |day: Member<'_>| match day.json.as_u64() {
         Some(number @ 1..=7) => Ok(1_u8 << (number - 1)),
         _ => Err(day.error(Fault::Days)),
     };
     let days = rate
-        .list("days", read_day_bit)?
+        .read_list("days", read_day_bit)?
         .map(|days| days.into_iter().sum::<u8>());
     if days == Some(0) {
         return Err(rate.required("days")?.error(Fault::Days));
@@ -69,7 +77,7 @@ fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
     let hours = match (rate.get("hours"), rate.get("from").or(rate.get("to"))) {
         (Some(_), Some(_)) => return Err(rate.error(Fault::Hours)),
         (Some(hours), None) => {
-            hours.word(["meter"], |word| (word == "meter").then_some(Hours::Meter))?
+            hours.read_keyword(["meter"], |word| (word == "meter").then_some(Hours::Meter))?
         }
         (None, None) if days.is_some() => Hours::Between {
             from_minute: 0,
@@ -84,7 +92,7 @@ fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
     Ok(Rate {
         hours,
         days: days.unwrap_or(Rate::EVERY_DAY),
-        kwh: rate.required("kwh")?.number()?,
+        kwh: rate.required("kwh")?.read_number()?,
     })
 }
 
@@ -109,7 +117,9 @@ fn write_rate(rate: &Rate) -> Json {
         Hours::Between {
             from_minute,
             to_minute,
-        } => json!({ "from": time_of(from_minute), "to": time_of(to_minute) }),
+        } => {
+            json!({ "from": format_minute_of_day(from_minute), "to": format_minute_of_day(to_minute) })
+        }
         Hours::Meter => json!({ "hours": "meter" }),
     };
     if rate.days != Rate::EVERY_DAY {

@@ -73,7 +73,7 @@ fn a_plain_price_takes_the_rest_from_the_defaults() {
         areas,
         terms: vec!["built-in".to_owned()],
     };
-    let file = plain("Van", &Amount::parse("620.5 eur").unwrap());
+    let file = single_payment_file("Van", &Amount::parse("620.5 eur").unwrap());
     let written = write(&from_value(&file, NOW, &defaults).unwrap());
     let members =
         ["category", "areas", "purpose", "keeps", "terms"].map(|member| written[member].clone());
@@ -164,7 +164,7 @@ fn an_error_names_the_member() {
     }
     assert_eq!(
         parse(b"{\n,"),
-        Err(OfferError::of_file(Fault::Json, "2".to_owned()))
+        Err(OfferError::for_whole_file(Fault::Json, "2".to_owned()))
     );
 }
 
@@ -214,13 +214,13 @@ fn amounts_and_hours_have_one_written_form() {
 fn every_category_has_facts_in_both_languages() {
     for category in Category::iter() {
         assert!(
-            facts::of(category)
+            facts::for_category(category)
                 .iter()
                 .all(|fact| Lang::iter().all(|lang| !fact.label(lang).is_empty()))
         );
     }
     assert!(
-        facts::of(Category::Moving)
+        facts::for_category(Category::Moving)
             .iter()
             .any(|fact| fact.name == "packing")
     );

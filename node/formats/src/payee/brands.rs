@@ -20,13 +20,13 @@ const SHORT_LETTERS: usize = 4;
 /// Deliveroo.
 const LONG_LETTERS: usize = 7;
 /// What may follow a brand's name, and what the departments of a large shop sell.
-static TAILS: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
-    let entries = spelling::entries(include_str!("brands/tails.txt"));
+static SUFFIXES: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
+    let entries = spelling::section_entries(include_str!("brands/tails.txt"));
     entries
-        .map(|(title, entry)| (spelling::words(entry).concat(), title))
+        .map(|(title, entry)| (spelling::normalise_words(entry).concat(), title))
         .collect()
 });
-static LISTS: LazyLock<Lists> = LazyLock::new(Lists::read);
+static LISTS: LazyLock<Lists> = LazyLock::new(Lists::parse);
 
 /// The countries whose brands are listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,18 +51,18 @@ pub struct Brand {
 /// `country` is that of the bank or of the shop, if it is known.
 #[must_use]
 pub fn find(name: &str, country: Option<Country>) -> Option<Brand> {
-    let words = spelling::words(name);
-    let words = list::without_opening(&words);
-    leading(&LISTS.own, words, country)
+    let words = spelling::normalise_words(name);
+    let words = list::strip_name_prefix(&words);
+    find_leading(&LISTS.own, words, country)
         .map(|(alias, tail)| with_department(alias.brand, tail))
-        .or_else(|| leading(&LISTS.open, words, country).map(|(alias, _)| alias.brand))
-        .or_else(|| after_trade(words, country))
+        .or_else(|| find_leading(&LISTS.open, words, country).map(|(alias, _)| alias.brand))
+        .or_else(|| find_after_trade(words, country))
 }
 
 /// The company that owns a host's registered domain. Domains at which anybody can have a mailbox
 /// have none.
 #[must_use]
-pub fn by_domain(host: &str) -> Option<Brand> {
+pub fn find_by_domain(host: &str) -> Option<Brand> {
     *LISTS
         .domains
         .get(crate::text::registered_domain(&host.to_ascii_lowercase())?)?
@@ -71,12 +71,12 @@ pub fn by_domain(host: &str) -> Option<Brand> {
 /// Whether a text is the name of one of the larger towns in the four countries.
 #[must_use]
 pub fn is_town(text: &str) -> bool {
-    let words = spelling::words(text);
+    let words = spelling::normalise_words(text);
     spelling::town_length(&words) == Some(words.len())
 }
 
 /// The longest name of a sorted list with which these words begin, and the words after it.
-fn leading<'w>(
+fn find_leading<'w>(
     list: &'static [Alias],
     words: &'w [String],
     country: Option<Country>,
@@ -141,7 +141,9 @@ impl<'w> Prefix<'_, 'w> {
         } else {
             Strength::Strong
         };
-        if let Some(alias) = agreed(exact().filter(|alias| self.fits(alias, max_strength))) {
+        if let Some(alias) =
+            first_if_unanimous(exact().filter(|alias| self.fits(alias, max_strength)))
+        {
             return Some(alias);
         }
 
@@ -151,15 +153,17 @@ impl<'w> Prefix<'_, 'w> {
         let truncated = candidates
             .iter()
             .take_while(|alias| alias.key.starts_with(head))
-            .filter(|alias| alias.may_be_cut_to(head.len()) && self.fits(alias, Strength::Fair));
-        let alias = agreed(truncated)?;
+            .filter(|alias| {
+                alias.may_be_truncated_to(head.len()) && self.fits(alias, Strength::Fair)
+            });
+        let alias = first_if_unanimous(truncated)?;
         // `BOULANGERIE LOUIS` is not the chain Boulangerie Louise.
-        (self.word_count == 1 || trades::leading(self.words).is_none()).then_some(alias)
+        (self.word_count == 1 || trades::leading_trade(self.words).is_none()).then_some(alias)
     }
 
     /// Whether what follows the name is allowed after this alias, whose strength is capped.
     fn fits(&self, alias: &Alias, max_strength: Strength) -> bool {
-        let Some(own_strength) = strength(alias, self.word_count, self.country) else {
+        let Some(own_strength) = effective_strength(alias, self.word_count, self.country) else {
             return false;
         };
 
@@ -170,14 +174,14 @@ impl<'w> Prefix<'_, 'w> {
             Strength::Weak => self.glued.is_empty() && is_branch(alias, self.words, self.tail()),
             Strength::Strong if begins_long_word => true,
             _ if !self.glued.is_empty() && !may_be_glued(self.head, self.glued) => false,
-            Strength::Fair => !is_other_trade(alias, self.tail()),
+            Strength::Fair => !names_other_trade(alias, self.tail()),
             Strength::Strong => true,
         }
     }
 }
 
 /// The first of some names, unless another one that fits as well sells something else.
-fn agreed(mut aliases: impl Iterator<Item = &'static Alias>) -> Option<&'static Alias> {
+fn first_if_unanimous(mut aliases: impl Iterator<Item = &'static Alias>) -> Option<&'static Alias> {
     let first = aliases.next()?;
     aliases
         .all(|other| other.brand.category == first.brand.category)
@@ -186,14 +190,18 @@ fn agreed(mut aliases: impl Iterator<Item = &'static Alias>) -> Option<&'static 
 
 /// The strength of a name that a label spells in so many words, or none if it cannot be meant in
 /// that country.
-fn strength(alias: &Alias, word_count: usize, country: Option<Country>) -> Option<Strength> {
+fn effective_strength(
+    alias: &Alias,
+    word_count: usize,
+    country: Option<Country>,
+) -> Option<Strength> {
     let is_short = alias.key.len() <= SHORT_LETTERS;
     let is_abroad = country.is_some_and(|country| !alias.is_in(country));
     Some(match alias.strength {
         strength if is_abroad && (strength == Strength::Weak || is_short) => return None,
         Strength::Fair if is_abroad => Strength::Weak,
         // These may be somebody's initials, or other words: `AL DI LA` is not Aldi.
-        _ if is_short && word_count > alias.words => Strength::Weak,
+        _ if is_short && word_count > alias.word_count => Strength::Weak,
         Strength::Strong if is_abroad || (is_short && country.is_none()) => Strength::Fair,
         strength => strength,
     })
@@ -202,28 +210,28 @@ fn strength(alias: &Alias, word_count: usize, country: Option<Country>) -> Optio
 /// Whether the rest of a word leaves a name what it is: `TESCOSTORES`, but not `AMAZONIA`.
 fn may_be_glued(name: &str, rest: &str) -> bool {
     let is_known =
-        || TAILS.contains_key(rest) || spelling::town_length(&[rest.to_owned()]).is_some();
+        || SUFFIXES.contains_key(rest) || spelling::town_length(&[rest.to_owned()]).is_some();
     // After a short name, two letters are more often the end of another word.
     name.len() >= SHORT_LETTERS && rest.len() >= 2 && name.len() + rest.len() >= 9 && is_known()
 }
 
-fn is_other_trade(alias: &Alias, words: &[String]) -> bool {
+fn names_other_trade(alias: &Alias, words: &[String]) -> bool {
     alias
         .brand
         .category
-        .is_some_and(|own| trades::of_words(words).is_some_and(|trade| trade != own))
+        .is_some_and(|own| trades::category_of_words(words).is_some_and(|trade| trade != own))
 }
 
 /// Whether the `tail` of a name says no more than which of a company's branches it is.
 fn is_branch(alias: &Alias, name: &[String], mut tail: &[String]) -> bool {
-    if alias.origin == Origin::Open && is_other_trade(alias, name) {
+    if alias.origin == Origin::Open && names_other_trade(alias, name) {
         return false;
     }
 
     while let Some(word) = tail.first() {
-        let title = TAILS.get(word).copied();
+        let title = SUFFIXES.get(word).copied();
         let own_trade =
-            trades::leading(tail).filter(|(trade, _)| Some(*trade) == alias.brand.category);
+            trades::leading_trade(tail).filter(|(trade, _)| Some(*trade) == alias.brand.category);
 
         // One letter before a number belongs to it, as in `TARGET T-1234`.
         let is_number = |word: &String| word.starts_with(char::is_numeric);
@@ -233,7 +241,7 @@ fn is_branch(alias: &Alias, name: &[String], mut tail: &[String]) -> bool {
         {
             return true;
         } else if let Some(length) = spelling::town_length(tail) {
-            return !is_other_trade(alias, &tail[length..]);
+            return !names_other_trade(alias, &tail[length..]);
         }
 
         tail = match own_trade {
@@ -252,7 +260,7 @@ fn with_department(brand: Brand, tail: &[String]) -> Brand {
     let department = || {
         tail.iter()
             .take(3)
-            .find_map(|word| super::category::named(TAILS.get(word)?))
+            .find_map(|word| super::category::from_id(SUFFIXES.get(word)?))
     };
     if brand.category == Some("groceries") {
         Brand {
@@ -266,13 +274,13 @@ fn with_department(brand: Brand, tail: &[String]) -> Brand {
 
 /// A well-known company after the word for its trade or its department, as in `HOTEL IBIS` or
 /// `STATION AUCHAN`.
-fn after_trade(words: &[String], country: Option<Country>) -> Option<Brand> {
-    let (trade, length) = trades::leading(words)?;
-    let (alias, _) = leading(&LISTS.own, &words[length..], country)
+fn find_after_trade(words: &[String], country: Option<Country>) -> Option<Brand> {
+    let (trade, length) = trades::leading_trade(words)?;
+    let (alias, _) = find_leading(&LISTS.own, &words[length..], country)
         .filter(|(alias, _)| alias.strength != Strength::Weak)?;
 
     // The pharmacy in a supermarket's gallery is a business of its own, unlike its pumps.
-    let is_fuel = trade == "transport" && TAILS.get(&words[0]) == Some(&trade);
+    let is_fuel = trade == "transport" && SUFFIXES.get(&words[0]) == Some(&trade);
     let is_its_own = alias.brand.category == Some(trade)
         || (is_fuel && alias.brand.category == Some("groceries"));
     is_its_own.then_some(Brand {

@@ -31,7 +31,7 @@ pub const OTHER: &str = "other";
 
 /// The category with exactly this id: one of [`ALL`], [`TRANSFERS`], [`CARD`] or [`OTHER`].
 #[must_use]
-pub fn named(id: &str) -> Option<&'static str> {
+pub fn from_id(id: &str) -> Option<&'static str> {
     ALL.into_iter()
         .chain([TRANSFERS, CARD, OTHER])
         .find(|category| *category == id)
@@ -40,7 +40,7 @@ pub fn named(id: &str) -> Option<&'static str> {
 /// The category for a merchant category code of ISO 18245. Codes for transfers and for "anything
 /// else" have none.
 #[must_use]
-pub fn of_code(code: u16) -> Option<&'static str> {
+pub fn from_merchant_code(code: u16) -> Option<&'static str> {
     Some(match code {
         742 | 4119 | 5047 | 5122 | 5912 | 5975 | 5976 | 8011..=8099 => "health",
         780 | 1520..=1799 | 4214 | 4225 | 5200..=5261 | 5712..=5719 | 6513 | 7342 | 7349 | 7641 => {
@@ -94,13 +94,13 @@ pub fn of_code(code: u16) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::payee::trades::of_heading;
+    use crate::payee::trades::category_of_heading;
 
     #[test]
     fn codes_and_headings_lead_to_known_categories() {
         assert!(
             (0..10_000)
-                .filter_map(of_code)
+                .filter_map(from_merchant_code)
                 .all(|category| ALL.contains(&category))
         );
         for (heading, category) in [
@@ -115,7 +115,7 @@ mod tests {
             ("Miete", Some("home")),
             ("Sonstiges", None),
         ] {
-            assert_eq!(of_heading(heading), category, "{heading}");
+            assert_eq!(category_of_heading(heading), category, "{heading}");
         }
     }
 }

@@ -3,12 +3,11 @@
 use super::{
     Kind, Payee,
     brands::Country,
-    category,
-    cut::{Cut, FieldKind, Sort},
-    key,
-    means::{Means, combined},
+    category, key,
+    means::{Means, combine},
+    name::{ExtractedName, FieldKind, NameKind},
     trades,
-    words::{Class, Word, begins, has, split},
+    words::{Class, Word, begins_with_class, contains_class, split_label},
 };
 
 /// The fields in which a file names the type of a payment. The first may hold the whole label
@@ -55,23 +54,23 @@ const ULTIMATE_FIELDS: [&str; 3] = [
 /// A longer type is a sentence, whose words may be about anything.
 const TYPE_WORDS_MAX: usize = 4;
 /// A name of at least this many bytes may have been cut short. OFX allows 32, and some banks fewer.
-const CUT_SHORT_MIN: usize = 22;
+const TRUNCATED_MIN_BYTES: usize = 22;
 
 /// All that a guess is made from.
 #[derive(Default)]
-pub struct Texts<'t> {
+pub struct PaymentTexts<'t> {
     pub counterparty: &'t str,
     /// The one for whom the counterparty collects.
-    pub ultimate: &'t str,
+    pub ultimate_counterparty: &'t str,
     pub description: &'t str,
     /// What the file says about the type of the payment, with the booking text first.
     pub types: Vec<&'t str>,
     /// The category that the file or the person wrote.
     pub heading: &'t str,
     /// The merchant category code.
-    pub code: Option<u16>,
+    pub merchant_code: Option<u16>,
     /// The means that a mandate or a card's number shows.
-    pub shown: Option<Means>,
+    pub evident_means: Option<Means>,
     /// The file gives the counterparty's account, as it does for a transfer.
     pub has_account: bool,
     pub is_credit: bool,
@@ -79,10 +78,14 @@ pub struct Texts<'t> {
     pub country: Option<Country>,
 }
 
-impl<'t> Texts<'t> {
+impl<'t> PaymentTexts<'t> {
     /// Collects the texts of a transaction, whose fields `field` gives. `home` is the person's
     /// country.
-    pub fn of(field: impl Fn(&str) -> &'t str, is_credit: bool, home: Option<Country>) -> Self {
+    pub fn from_fields(
+        field: impl Fn(&str) -> &'t str,
+        is_credit: bool,
+        home: Option<Country>,
+    ) -> Self {
         let first = |names: &[&str]| {
             names
                 .iter()
@@ -96,13 +99,13 @@ impl<'t> Texts<'t> {
 
         Self {
             counterparty: field("counterparty"),
-            ultimate: first(&ULTIMATE_FIELDS).unwrap_or_default(),
+            ultimate_counterparty: first(&ULTIMATE_FIELDS).unwrap_or_default(),
             description: first(&["description", "vwz1", "reason", "payment_reference"])
                 .unwrap_or_default(),
             types: TYPE_FIELDS.map(&field).into(),
             heading: field("category"),
-            code,
-            shown: first(&MANDATE_FIELDS)
+            merchant_code: code,
+            evident_means: first(&MANDATE_FIELDS)
                 .map(|_| Means::DirectDebit)
                 .or(card)
                 .or(code.map(|_| Means::Card)),
@@ -122,7 +125,11 @@ impl<'t> Texts<'t> {
     /// Writes a text that is the same for payments that get the same guess, although their dates
     /// and references differ.
     pub fn write_pattern(&self, pattern: &mut Vec<u8>) {
-        let texts = [self.counterparty, self.ultimate, self.description];
+        let texts = [
+            self.counterparty,
+            self.ultimate_counterparty,
+            self.description,
+        ];
         for text in texts.iter().chain(&self.types[..self.types.len().min(1)]) {
             for word in text.as_bytes().split_inclusive(|byte| *byte == b' ') {
                 write_masked(word, pattern);
@@ -134,8 +141,8 @@ impl<'t> Texts<'t> {
             pattern.extend(text.bytes().chain([u8::MAX]));
         }
 
-        pattern.extend(self.code.unwrap_or(0).to_le_bytes());
-        let shown = self.shown.map(|means| means as u8);
+        pattern.extend(self.merchant_code.unwrap_or(0).to_le_bytes());
+        let shown = self.evident_means.map(|means| means as u8);
         let country = self.country.map(|country| country as u8);
         pattern.extend([
             shown.unwrap_or(u8::MAX),
@@ -180,13 +187,13 @@ pub struct Guess {
     pub means: Option<Means>,
     /// The means that the bank's own words tell, also for money in. [`Means::Rent`] stands for any
     /// standing order.
-    pub told: Option<Means>,
+    pub stated_means: Option<Means>,
 }
 
 impl Guess {
     /// Guesses the payee, the category and the means of one payment.
     #[must_use]
-    pub fn of(texts: &Texts<'_>) -> Self {
+    pub fn from_texts(texts: &PaymentTexts<'_>) -> Self {
         let mut description = texts.description;
         let mut types = &texts.types[..];
         if let ("", "", [booking_text, others @ ..]) = (texts.counterparty, description, types) {
@@ -195,29 +202,35 @@ impl Guess {
         }
 
         let types = types.join(" ");
-        let type_words = split(&types);
+        let type_words = split_label(&types);
         let contactless = types.contains(")))").then_some(Means::Card);
-        let type_means = combined(
-            contactless.or_else(|| Means::typed(&type_words)),
-            texts.shown,
+        let type_means = combine(
+            contactless.or_else(|| Means::from_type_words(&type_words)),
+            texts.evident_means,
         );
-        let (mut first, second) = both(texts.counterparty, description, type_means, texts.country);
-        let stated = combined(combined(type_means, first.means), second.means);
-        let ultimate = Cut::of(texts.ultimate, stated, texts.country, FieldKind::NameOnly);
+        let (mut first, second) =
+            extract_names(texts.counterparty, description, type_means, texts.country);
+        let stated = combine(combine(type_means, first.means), second.means);
+        let ultimate = ExtractedName::extract(
+            texts.ultimate_counterparty,
+            stated,
+            texts.country,
+            FieldKind::NameOnly,
+        );
         if is_shop_behind(&first, &ultimate)
-            || (ultimate.sort == Sort::Name && first.sort == Sort::Processor)
+            || (ultimate.kind == NameKind::Name && first.kind == NameKind::Processor)
         {
             first = ultimate;
         }
 
         // The terminal's name for a shop may tell the trade that the name of its account lacks.
         let at_terminal = if second.is_shop {
-            trades::of_name(&second.name)
+            trades::category_of_name(&second.name)
         } else {
             None
         };
-        let (mut cut, is_counterparty) = chosen(first, second);
-        cut.sort = sort_by_type(&cut, &type_words);
+        let (mut cut, is_counterparty) = choose_name(first, second);
+        cut.kind = refine_kind_by_type(&cut, &type_words);
         let is_transfer = matches!(stated, Some(Means::Transfer | Means::Rent));
         let all_texts = [&types, texts.counterparty, description].join(" ");
 
@@ -227,45 +240,45 @@ impl Guess {
             if !is_counterparty || number.parse::<u64>().is_err() {
                 return None;
             }
-            trades::of_name(trade)
+            trades::category_of_name(trade)
         };
-        let mut guessed_category = by_evidence(&cut, stated, texts.code)
-            .or_else(|| by_words(&cut, stated, &all_texts))
+        let mut guessed_category = category_by_evidence(&cut, stated, texts.merchant_code)
+            .or_else(|| category_by_words(&cut, stated, &all_texts))
             .or_else(memo_trade);
-        if cut.sort == Sort::Name && stated == Some(Means::Card) {
+        if cut.kind == NameKind::Name && stated == Some(Means::Card) {
             guessed_category = guessed_category.or(at_terminal);
         }
 
-        let is_sent = is_transfer || cut.sort == Sort::Person;
+        let is_sent = is_transfer || cut.kind == NameKind::Person;
         let fallback = if is_sent && !cut.is_firm {
             category::TRANSFERS
         } else {
             category::OTHER
         };
-        let category = trades::of_heading(texts.heading)
+        let category = trades::category_of_heading(texts.heading)
             .or(guessed_category)
             .unwrap_or(fallback);
         let payee_kind = if cut.name.is_empty() && cut.brand.is_none() {
             None
         } else {
-            kind(&cut, stated, is_counterparty, texts.has_account)
+            payee_kind_of(&cut, stated, is_counterparty, texts.has_account)
         };
 
         let payee = payee_kind.and_then(|kind| to_payee(&cut, kind, is_transfer));
         let means = payee
             .as_ref()
-            .and_then(|payee| Means::refined(stated, texts, payee));
+            .and_then(|payee| Means::refine(stated, texts, payee));
         Self {
             payee,
             category,
             means,
-            told: stated,
+            stated_means: stated,
         }
     }
 }
 
 /// Returns `None` if no printable name remains.
-fn to_payee(cut: &Cut, kind: Kind, is_transfer: bool) -> Option<Payee> {
+fn to_payee(cut: &ExtractedName, kind: Kind, is_transfer: bool) -> Option<Payee> {
     let name = match cut.brand {
         Some(brand) if kind == Kind::Company => brand.name,
         _ => &cut.name,
@@ -286,31 +299,32 @@ fn to_payee(cut: &Cut, kind: Kind, is_transfer: bool) -> Option<Payee> {
 
 /// Extracts the names of the counterparty and the description, each with the means that the other
 /// shows.
-fn both(
+fn extract_names(
     counterparty: &str,
     description: &str,
     type_means: Option<Means>,
     country: Option<Country>,
-) -> (Cut, Cut) {
+) -> (ExtractedName, ExtractedName) {
     // OFX cuts the name short, and the memo may have all of it.
-    let is_cut_short = counterparty.len() >= CUT_SHORT_MIN && description.starts_with(counterparty);
+    let is_cut_short =
+        counterparty.len() >= TRUNCATED_MIN_BYTES && description.starts_with(counterparty);
     let counterparty = if is_cut_short {
         description
     } else {
         counterparty
     };
-    let first = Cut::of(counterparty, type_means, country, FieldKind::NameOnly);
-    let second = Cut::of(
+    let first = ExtractedName::extract(counterparty, type_means, country, FieldKind::NameOnly);
+    let second = ExtractedName::extract(
         description,
-        combined(type_means, first.means),
+        combine(type_means, first.means),
         country,
         FieldKind::FreeText,
     );
-    let means = combined(type_means, second.means);
+    let means = combine(type_means, second.means);
 
-    match first.sort {
-        Sort::Name | Sort::Person if means != type_means && first.means.is_none() => (
-            Cut::of(counterparty, means, country, FieldKind::NameOnly),
+    match first.kind {
+        NameKind::Name | NameKind::Person if means != type_means && first.means.is_none() => (
+            ExtractedName::extract(counterparty, means, country, FieldKind::NameOnly),
             second,
         ),
         _ => (first, second),
@@ -318,12 +332,13 @@ fn both(
 }
 
 /// Whether the second text names the shop for which the first, a processor or a bank, collects.
-fn is_shop_behind(first: &Cut, second: &Cut) -> bool {
-    let is_known = |cut: &Cut| cut.category().is_some();
-    let is_named = second.sort == Sort::Name || (second.sort == Sort::Person && second.is_shop);
-    match first.sort {
-        Sort::Processor => is_named && (second.is_shop || is_known(second) || second.is_firm),
-        Sort::Name => {
+fn is_shop_behind(first: &ExtractedName, second: &ExtractedName) -> bool {
+    let is_known = |cut: &ExtractedName| cut.category().is_some();
+    let is_named =
+        second.kind == NameKind::Name || (second.kind == NameKind::Person && second.is_shop);
+    match first.kind {
+        NameKind::Processor => is_named && (second.is_shop || is_known(second) || second.is_firm),
+        NameKind::Name => {
             let is_bank = first.brand.is_some()
                 || key(&first.name)
                     .split(' ')
@@ -335,15 +350,15 @@ fn is_shop_behind(first: &Cut, second: &Cut) -> bool {
 }
 
 /// Chooses between the counterparty and the description, and says whether it took the counterparty.
-fn chosen(first: Cut, second: Cut) -> (Cut, bool) {
+fn choose_name(first: ExtractedName, second: ExtractedName) -> (ExtractedName, bool) {
     let is_known = first.category().is_some();
-    let is_second = match (first.sort, second.sort) {
-        (Sort::Nothing, _) => true,
-        (Sort::Charge, Sort::Name) => {
+    let is_second = match (first.kind, second.kind) {
+        (NameKind::Nothing, _) => true,
+        (NameKind::Charge, NameKind::Name) => {
             second.is_shop || second.brand.is_some() || first.means == Some(Means::Card)
         }
         // The counterparty of a withdrawal is the machine's bank, and that of a fee is one's own.
-        (Sort::Name | Sort::Charge, Sort::Cash) => {
+        (NameKind::Name | NameKind::Charge, NameKind::Cash) => {
             !is_known && !matches!(first.means, Some(Means::Transfer))
         }
         _ => is_shop_behind(&first, &second),
@@ -357,78 +372,92 @@ fn chosen(first: Cut, second: Cut) -> (Cut, bool) {
 }
 
 /// What the text names, given that a column for the type may say "fee", "cash" or "cheque".
-fn sort_by_type(cut: &Cut, types: &[Word<'_>]) -> Sort {
-    let is_type = |classes: &[Class]| types.len() <= TYPE_WORDS_MAX && has(types, classes);
+fn refine_kind_by_type(cut: &ExtractedName, types: &[Word<'_>]) -> NameKind {
+    let is_type =
+        |classes: &[Class]| types.len() <= TYPE_WORDS_MAX && contains_class(types, classes);
     // Some banks give a direct debit the type `CASH`.
     let is_paid = is_type(&[Class::CardCode])
-        || (cut.sort == Sort::Name && cut.means == Some(Means::DirectDebit));
-    match cut.sort {
-        _ if is_type(&[Class::FeeCode]) && cut.category().is_none() => Sort::Fee,
-        Sort::Fee => Sort::Fee,
-        _ if is_type(&[Class::Cash, Class::CashCode]) && !is_paid => Sort::Cash,
-        Sort::Nothing if begins(types, Class::Cheque) => Sort::Cheque,
+        || (cut.kind == NameKind::Name && cut.means == Some(Means::DirectDebit));
+    match cut.kind {
+        _ if is_type(&[Class::FeeCode]) && cut.category().is_none() => NameKind::Fee,
+        NameKind::Fee => NameKind::Fee,
+        _ if is_type(&[Class::Cash, Class::CashCode]) && !is_paid => NameKind::Cash,
+        NameKind::Nothing if begins_with_class(types, Class::Cheque) => NameKind::Cheque,
         sort => sort,
     }
 }
 
 /// The category that the kind of payment, the brand or the merchant category code gives.
-fn by_evidence(cut: &Cut, stated: Option<Means>, code: Option<u16>) -> Option<&'static str> {
-    match (cut.sort, cut.category()) {
-        (Sort::Cash, _) => Some("cash"),
-        (Sort::Fee, _) => Some("bank"),
+fn category_by_evidence(
+    cut: &ExtractedName,
+    stated: Option<Means>,
+    code: Option<u16>,
+) -> Option<&'static str> {
+    match (cut.kind, cut.category()) {
+        (NameKind::Cash, _) => Some("cash"),
+        (NameKind::Fee, _) => Some("bank"),
         // An oil company takes a card for fuel, and a direct debit for gas and electricity.
         (_, Some("transport"))
             if stated == Some(Means::DirectDebit) && key(&cut.name).contains("energie") =>
         {
             Some("energy")
         }
-        (_, known) => known.or_else(|| code.and_then(category::of_code)),
+        (_, known) => known.or_else(|| code.and_then(category::from_merchant_code)),
     }
 }
 
 /// The category that the words of the name or of the purpose give.
-fn by_words(cut: &Cut, stated: Option<Means>, all_texts: &str) -> Option<&'static str> {
-    let purpose = || trades::of_purpose(all_texts);
+fn category_by_words(
+    cut: &ExtractedName,
+    stated: Option<Means>,
+    all_texts: &str,
+) -> Option<&'static str> {
+    let purpose = || trades::category_of_purpose(all_texts);
     // A club's fee is not a bank fee, and cash for a friend is not a withdrawal.
     let for_payee = || purpose().filter(|category| !matches!(*category, "bank" | "cash"));
-    match cut.sort {
-        Sort::Name if cut.brand.is_some() && stated == Some(Means::Card) => None,
-        Sort::Name if cut.brand.is_some() => purpose(),
-        Sort::Name if cut.is_shop || stated == Some(Means::Card) => trades::of_name(&cut.name),
-        Sort::Name => trades::of_name(&cut.name)
+    match cut.kind {
+        NameKind::Name if cut.brand.is_some() && stated == Some(Means::Card) => None,
+        NameKind::Name if cut.brand.is_some() => purpose(),
+        NameKind::Name if cut.is_shop || stated == Some(Means::Card) => {
+            trades::category_of_name(&cut.name)
+        }
+        NameKind::Name => trades::category_of_name(&cut.name)
             .filter(|category| *category != "bank")
             .or_else(for_payee),
-        Sort::Person | Sort::Processor => for_payee(),
-        Sort::Charge if stated == Some(Means::Transfer) => purpose(),
-        Sort::Charge => purpose().or_else(|| trades::of_name(&cut.name)),
-        Sort::Nothing => purpose(),
-        Sort::Cash | Sort::Cheque | Sort::Fee => None,
+        NameKind::Person | NameKind::Processor => for_payee(),
+        NameKind::Charge if stated == Some(Means::Transfer) => purpose(),
+        NameKind::Charge => purpose().or_else(|| trades::category_of_name(&cut.name)),
+        NameKind::Nothing => purpose(),
+        NameKind::Cash | NameKind::Cheque | NameKind::Fee => None,
     }
 }
 
 /// Decides whether a name is a company's. `is_counterparty` says that it comes from that field, and
 /// `has_account` that the file gives the other party's account.
-fn kind(
-    cut: &Cut,
+fn payee_kind_of(
+    cut: &ExtractedName,
     stated: Option<Means>,
     is_counterparty: bool,
     has_account: bool,
 ) -> Option<Kind> {
-    let has_trade = || cut.name.contains([' ', '-']) && trades::of_name(&cut.name).is_some();
+    let has_trade =
+        || cut.name.contains([' ', '-']) && trades::category_of_name(&cut.name).is_some();
     let has_evidence = || match stated {
         _ if cut.brand.is_some() || cut.is_firm || cut.is_shop => true,
         Some(Means::Card | Means::DirectDebit) => true,
-        Some(_) => has_trade() || (is_counterparty && trades::of_name(&cut.name).is_some()),
+        Some(_) => {
+            has_trade() || (is_counterparty && trades::category_of_name(&cut.name).is_some())
+        }
         // Two words may be a person whose given name is not in the table.
         None if cut.name.split(' ').count() == 2 && (has_account || !cut.is_printed) => has_trade(),
         None => is_counterparty || cut.is_printed || has_trade(),
     };
 
-    match cut.sort {
-        Sort::Nothing | Sort::Cash | Sort::Cheque => None,
-        Sort::Fee | Sort::Charge => Some(Kind::Charge),
-        Sort::Processor => Some(Kind::Company),
-        Sort::Name if !cut.is_doubtful && has_evidence() => Some(Kind::Company),
-        Sort::Name | Sort::Person => Some(Kind::Unknown),
+    match cut.kind {
+        NameKind::Nothing | NameKind::Cash | NameKind::Cheque => None,
+        NameKind::Fee | NameKind::Charge => Some(Kind::Charge),
+        NameKind::Processor => Some(Kind::Company),
+        NameKind::Name if !cut.is_doubtful && has_evidence() => Some(Kind::Company),
+        NameKind::Name | NameKind::Person => Some(Kind::Unknown),
     }
 }

@@ -8,7 +8,7 @@ use super::{
     key,
     means::Means,
     places,
-    words::{Class, Entry, Gap, Word, begins, phrase},
+    words::{Class, Entry, Gap, Word, begins_with_class, leading_phrase},
 };
 
 const MEANS: [(Class, Means); 4] = [
@@ -17,7 +17,7 @@ const MEANS: [(Class, Means); 4] = [
     (Class::Debit, Means::DirectDebit),
     (Class::Transfer, Means::Transfer),
 ];
-const SKIPPED: [Class; 7] = [
+const BANK_WORD_CLASSES: [Class; 7] = [
     Class::Card,
     Class::Debit,
     Class::Transfer,
@@ -29,7 +29,7 @@ const SKIPPED: [Class; 7] = [
 
 /// What the words in front of a name said.
 #[derive(Default)]
-pub(super) struct Lead {
+pub(super) struct LabelPrefix {
     /// The number of these words.
     pub(super) length: usize,
     /// [`Means::Rent`] stands for any standing order.
@@ -41,23 +41,27 @@ pub(super) struct Lead {
     pub(super) is_wallet: bool,
     pub(super) is_cash: bool,
     pub(super) is_cheque: bool,
-    pub(super) has_form: bool,
+    pub(super) has_legal_form: bool,
     /// `CB` or `CARTE` is among them, which alone does not tell the country.
     pub(super) has_french_card: bool,
     /// Another field says that a card was used.
     is_known_card: bool,
 }
 
-impl Lead {
+impl LabelPrefix {
     /// `country` is where the payment was probably made, unless the words tell another.
-    pub(super) fn read(words: &[Word<'_>], known: Option<Means>, country: Option<Country>) -> Self {
+    pub(super) fn parse(
+        words: &[Word<'_>],
+        known: Option<Means>,
+        country: Option<Country>,
+    ) -> Self {
         let mut lead = Self {
             country,
             is_known_card: known == Some(Means::Card),
             ..Self::default()
         };
         while lead.length < words.len() {
-            let skipped = lead.step(words);
+            let skipped = lead.consume_next(words);
             if skipped == 0 {
                 break;
             }
@@ -72,34 +76,38 @@ impl Lead {
     }
 
     /// Reads the next word or phrase, and returns its length, or 0 if the name begins there.
-    fn step(&mut self, all: &[Word<'_>]) -> usize {
+    fn consume_next(&mut self, all: &[Word<'_>]) -> usize {
         let (before, words) = all.split_at(self.length);
         let word = &words[0];
         let next = words.get(1);
         if is_date_before_town(before, word) {
             self.means = Some(Means::Card);
-            return 1 + places::at_start(&words[1..]);
+            return 1 + places::town_length_at_start(&words[1..]);
         }
         if let Some(length) = town_between_commas(before, words) {
             return length;
         }
 
-        let processor = phrase(words, Class::Processor).map(|(length, _)| length);
-        if let Some((length, entry)) = phrase(words, SKIPPED)
+        let processor = leading_phrase(words, Class::Processor).map(|(length, _)| length);
+        if let Some((length, entry)) = leading_phrase(words, BANK_WORD_CLASSES)
             && processor.is_none()
         {
             let is_name = self.begins_brand(word) || self.is_word_of_shop(entry, words, length);
-            return if is_name { 0 } else { self.note(entry, length) };
+            return if is_name {
+                0
+            } else {
+                self.consume_phrase(entry, length)
+            };
         }
         if word.is_code() {
-            return self.code(word);
+            return self.consume_code(word);
         }
         if processor.is_none() && self.is_unknown_code(words) {
             return 1;
         }
 
         // Some files have a space where the star was.
-        let star = if word.key.len() == 2 && word.is(Class::StarProcessor) {
+        let star = if word.key.len() == 2 && word.has_class(Class::StarProcessor) {
             Gap::Wide
         } else {
             Gap::Star
@@ -110,7 +118,7 @@ impl Lead {
         let is_short = || {
             word.key.len() <= 3 && next.is_some_and(|next| !next.is_code()) && !self.is_brand(word)
         };
-        let is_star_processor = has_star && (word.is(Class::StarProcessor) || is_short());
+        let is_star_processor = has_star && (word.has_class(Class::StarProcessor) || is_short());
         if let Some(length) = processor.or(is_star_processor.then_some(1)) {
             self.processor = Some(self.length..self.length + length);
             self.is_wallet = matches!(word.key.as_str(), "paypal" | "venmo" | "cash");
@@ -118,12 +126,12 @@ impl Lead {
         }
 
         let Some(last) = before.last() else {
-            self.has_form = word.is(Class::FirstForm) && next.is_some();
+            self.has_legal_form = word.has_class(Class::FirstForm) && next.is_some();
             self.means = (word.text == "To" && !self.is_known_card).then_some(Means::Transfer);
-            return usize::from(self.has_form || self.means.is_some() || word.key.is_empty());
+            return usize::from(self.has_legal_form || self.means.is_some() || word.key.is_empty());
         };
 
-        self.has_form |= word.is(Class::FirstForm);
+        self.has_legal_form |= word.has_class(Class::FirstForm);
         usize::from(self.is_filler(last, word, next))
     }
 
@@ -134,23 +142,28 @@ impl Lead {
         let is_chez = word.key == "chez" && next.is_some_and(|next| !self.is_brand(next));
         let may_begin = is_chez || (word.key.len() <= 2 && self.country == Some(Country::France));
         let is_french_card = self.means == Some(Means::Card) && may_begin;
-        let is_link = word.is(Class::Link)
+        let is_link = word.has_class(Class::Link)
             && !is_french_card
             && (word.key != "a" || self.country == Some(Country::France));
-        let is_of_date = (word.is(Class::BeforeDate) && next.is_some_and(|next| next.digits > 2))
-            || (last.is_code() && word.is(Class::Month));
+        let is_of_date = (word.has_class(Class::BeforeDate)
+            && next.is_some_and(|next| next.digit_count > 2))
+            || (last.is_code() && word.has_class(Class::Month));
 
         // NatWest writes `C`, `D` or `CD` between the date and the name.
         let is_letter = last.is_code()
             && word.key.len() <= 2
             && next.is_some_and(|next| next.text != "&" && next.gap == Gap::Wide)
             && matches!(word.key.as_str(), "c" | "d" | "cd");
-        is_link || is_of_date || is_letter || word.key.is_empty() || word.is(Class::FirstForm)
+        is_link
+            || is_of_date
+            || is_letter
+            || word.key.is_empty()
+            || word.has_class(Class::FirstForm)
     }
 
     /// Reads a word with digits. Returns 1 if it is the bank's, and 0 if the name begins with it.
-    fn code(&mut self, word: &Word<'_>) -> usize {
-        if word.digits <= 4 && self.begins_brand(word) {
+    fn consume_code(&mut self, word: &Word<'_>) -> usize {
+        if word.digit_count <= 4 && self.begins_brand(word) {
             return 0;
         }
         let Some(letters) = word.before_digits() else {
@@ -159,26 +172,27 @@ impl Lead {
 
         // The letters that are glued to a number are the bank's (`POS31AUG`), or else a name
         // (`FOURNIL75`).
-        if let Some((_, entry)) = phrase(std::slice::from_ref(&letters), SKIPPED) {
-            return self.note(entry, 1);
+        if let Some((_, entry)) = leading_phrase(std::slice::from_ref(&letters), BANK_WORD_CLASSES)
+        {
+            return self.consume_phrase(entry, 1);
         }
         let has_vowel = letters.key.contains(['a', 'e', 'i', 'o', 'u']);
-        usize::from(letters.key.len() < 4 || !has_vowel || letters.is(Class::End))
+        usize::from(letters.key.len() < 4 || !has_vowel || letters.has_class(Class::End))
     }
 
     /// Records what a phrase of the bank's says, and returns its `length`.
-    fn note(&mut self, entry: Entry, length: usize) -> usize {
+    fn consume_phrase(&mut self, entry: Entry, length: usize) -> usize {
         let means = MEANS
             .iter()
-            .find(|(class, _)| entry.is(class))
+            .find(|(class, _)| entry.has_class(class))
             .map(|(_, means)| *means);
         if self.processor.is_none() && (self.means.is_none() || means == Some(Means::Rent)) {
             self.means = means;
         }
 
         self.country = entry.country.or(self.country);
-        self.is_cash |= entry.is(Class::Cash);
-        self.is_cheque |= entry.is(Class::Cheque);
+        self.is_cash |= entry.has_class(Class::Cash);
+        self.is_cheque |= entry.has_class(Class::Cheque);
         length
     }
 
@@ -187,14 +201,14 @@ impl Lead {
         let goes_on = words
             .get(length)
             .is_some_and(|next| next.gap == Gap::Space && !next.is_code())
-            && !begins(&words[length..], SKIPPED);
+            && !begins_with_class(&words[length..], BANK_WORD_CLASSES);
         let is_common = matches!(
             words[0].key.as_str(),
             "cash" | "check" | "online" | "pin" | "tip" | "giro" | "ben"
         );
         let is_after_card =
             self.is_known_card || self.means == Some(Means::Card) || self.processor.is_some();
-        length == 1 && goes_on && ((is_common && is_after_card) || entry.is(Class::Given))
+        length == 1 && goes_on && ((is_common && is_after_card) || entry.has_class(Class::Given))
     }
 
     /// Whether a few letters before a number are a code of the bank's that the table lacks.
@@ -209,7 +223,7 @@ impl Lead {
             return false;
         }
 
-        let is_card = number.digits == 2 && number.rest.get(2..4) == Some(", ");
+        let is_card = number.digit_count == 2 && number.rest.get(2..4) == Some(", ");
         let name = rest
             .iter()
             .find(|word| !word.is_code())
@@ -226,7 +240,8 @@ impl Lead {
         brands::find(word.rest, self.country).is_some_and(|brand| {
             let name = key(brand.name).replace(' ', "");
             name.starts_with(&word.key)
-                && (name != word.key || (word.digits > 0 && word.digits < word.text.len()))
+                && (name != word.key
+                    || (word.digit_count > 0 && word.digit_count < word.text.len()))
         })
     }
 }
@@ -242,7 +257,7 @@ fn town_between_commas(before: &[Word<'_>], words: &[Word<'_>]) -> Option<usize>
 
 /// Crédit Mutuel and CIC write `PAIEMENT CB 1203 TOWN NAME`.
 fn is_date_before_town(before: &[Word<'_>], word: &Word<'_>) -> bool {
-    let is_date = word.digits == 4 && word.text.len() == 4;
+    let is_date = word.digit_count == 4 && word.text.len() == 4;
     let [.., payment, card] = before else {
         return false;
     };

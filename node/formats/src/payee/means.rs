@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
-    Payee, Texts, key,
+    Payee, PaymentTexts, key,
     words::{self, Class, Word},
 };
 
@@ -47,7 +47,7 @@ pub enum Means {
 
 impl Means {
     /// The means that a column for the type tells. [`Self::Rent`] stands for any standing order.
-    pub(super) fn typed(words: &[Word<'_>]) -> Option<Self> {
+    pub(super) fn from_type_words(words: &[Word<'_>]) -> Option<Self> {
         // Some banks book a card payment as a debit, so the card is looked for first.
         let all = [
             ([Class::Card, Class::CardCode], Self::Card),
@@ -56,32 +56,39 @@ impl Means {
             ([Class::Transfer, Class::TransferCode], Self::Transfer),
         ];
         all.iter()
-            .find(|(classes, _)| words::has(words, classes))
+            .find(|(classes, _)| words::contains_class(words, classes))
             .map(|(_, means)| *means)
     }
 
     /// Refines the means that the bank's words `stated` by the rest of the payment. Money in has a
     /// means only if it is a salary.
-    pub(super) fn refined(stated: Option<Self>, texts: &Texts<'_>, payee: &Payee) -> Option<Self> {
+    pub(super) fn refine(
+        stated: Option<Self>,
+        texts: &PaymentTexts<'_>,
+        payee: &Payee,
+    ) -> Option<Self> {
         let types = texts.types.join(" ");
         let all_texts = key(&[types.as_str(), texts.counterparty, texts.description].join(" "));
         if texts.is_credit {
-            return (stated != Some(Self::Card) && has(&all_texts, &PHRASES.salary))
+            return (stated != Some(Self::Card) && has_phrase(&all_texts, &PHRASES.salary))
                 .then_some(Self::Salary);
         }
 
         // The wallet knows the account, but the shop behind it does not.
         let is_behind_wallet =
-            has(&all_texts, &PHRASES.wallets) && !has(&payee.key, &PHRASES.wallets);
+            has_phrase(&all_texts, &PHRASES.wallets) && !has_phrase(&payee.key, &PHRASES.wallets);
         Some(match stated {
             _ if is_behind_wallet => Self::Online,
             Some(Self::Card)
-                if has(&all_texts, &PHRASES.online) || has(&all_texts, &PHRASES.wallets) =>
+                if has_phrase(&all_texts, &PHRASES.online)
+                    || has_phrase(&all_texts, &PHRASES.wallets) =>
             {
                 Self::Online
             }
-            Some(Self::Transfer | Self::Rent) if has(&all_texts, &PHRASES.rent) => Self::Rent,
-            Some(Self::Rent) if !has(&all_texts, &PHRASES.firms) => Self::Transfer,
+            Some(Self::Transfer | Self::Rent) if has_phrase(&all_texts, &PHRASES.rent) => {
+                Self::Rent
+            }
+            Some(Self::Rent) if !has_phrase(&all_texts, &PHRASES.firms) => Self::Transfer,
             stated => stated.unwrap_or(Self::Unknown),
         })
     }
@@ -94,14 +101,14 @@ impl Means {
 }
 
 /// Whether a text contains one of the phrases as whole words. Both must be normalised by [`key`].
-fn has(text: &str, phrases: &[String]) -> bool {
+fn has_phrase(text: &str, phrases: &[String]) -> bool {
     phrases.iter().any(|phrase| {
         text.match_indices(phrase)
-            .any(|(start, _)| is_whole(text, start, phrase))
+            .any(|(start, _)| is_whole_words(text, start, phrase))
     })
 }
 
-fn is_whole(text: &str, start: usize, phrase: &str) -> bool {
+fn is_whole_words(text: &str, start: usize, phrase: &str) -> bool {
     let before = &text[..start];
     let after = &text[start + phrase.len()..];
     (before.is_empty() || before.ends_with(' ')) && (after.is_empty() || after.starts_with(' '))
@@ -109,7 +116,7 @@ fn is_whole(text: &str, start: usize, phrase: &str) -> bool {
 
 /// The means that two fields tell together. The first decides, but a debit may be a card's and a
 /// transfer a standing order.
-pub(super) fn combined(first: Option<Means>, second: Option<Means>) -> Option<Means> {
+pub(super) fn combine(first: Option<Means>, second: Option<Means>) -> Option<Means> {
     match (first, second) {
         (Some(Means::DirectDebit), Some(Means::Card))
         | (Some(Means::Transfer), Some(Means::Rent)) => second,
@@ -119,7 +126,7 @@ pub(super) fn combined(first: Option<Means>, second: Option<Means>) -> Option<Me
 
 /// The count and period of the payments with one payee by one means.
 #[derive(Clone, Copy)]
-pub struct Run {
+pub struct PaymentSpan {
     pub payments: u64,
     pub first: Date,
     pub last: Date,
@@ -127,16 +134,16 @@ pub struct Run {
 
 /// How the person and each payee paid each other, by the payee's key.
 #[derive(Default)]
-pub struct Dealings(pub BTreeMap<String, (Payee, BTreeMap<Means, Run>)>);
+pub struct MeansByPayee(pub BTreeMap<String, (Payee, BTreeMap<Means, PaymentSpan>)>);
 
-impl Dealings {
+impl MeansByPayee {
     /// Counts one payment.
     pub fn add(&mut self, payee: &Payee, means: Means, day: Date) {
         let (_, runs) = self
             .0
             .entry(payee.key.clone())
             .or_insert_with(|| (payee.clone(), BTreeMap::new()));
-        let run = runs.entry(means).or_insert(Run {
+        let run = runs.entry(means).or_insert(PaymentSpan {
             payments: 0,
             first: day,
             last: day,
@@ -156,14 +163,14 @@ mod tests {
         let parts: Vec<&str> = payment.trim_start_matches('+').split('|').collect();
         let types = vec![parts[0]];
         let is_credit = payment.starts_with('+');
-        let texts = Texts {
+        let texts = PaymentTexts {
             types,
             counterparty: parts[1],
             description: parts[2],
             is_credit,
-            ..Texts::default()
+            ..PaymentTexts::default()
         };
-        let guess = crate::payee::Guess::of(&texts);
+        let guess = crate::payee::Guess::from_texts(&texts);
         (guess.payee.unwrap().name, guess.means)
     }
 

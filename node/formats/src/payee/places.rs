@@ -4,25 +4,25 @@ use itertools::Itertools;
 
 use super::{
     brands::{self, Country},
-    words::{Class, Gap, Word, begins, phrase},
+    words::{Class, Gap, Word, begins_with_class, leading_phrase},
 };
 
 const TOWN_WORDS_MAX: usize = 4;
 /// Crédit Mutuel and CIC cut a town's name after this many letters.
 const TOWN_LETTERS_MAX: usize = 13;
 
-fn joined(words: &[Word<'_>]) -> String {
+fn join_words(words: &[Word<'_>]) -> String {
     words.iter().map(|word| word.text).join(" ")
 }
 
 pub(super) fn is_town(words: &[Word<'_>]) -> bool {
-    !words.is_empty() && brands::is_town(&joined(words))
+    !words.is_empty() && brands::is_town(&join_words(words))
 }
 
 /// How many of the last words are a known town. The first word never is.
-pub(super) fn known_at_end(words: &[Word<'_>]) -> Option<usize> {
+pub(super) fn known_town_at_end(words: &[Word<'_>]) -> Option<usize> {
     let is_cut = |end: &[Word<'_>]| {
-        phrase(end, Class::CutTown).is_some_and(|(length, _)| length == end.len())
+        leading_phrase(end, Class::CutTown).is_some_and(|(length, _)| length == end.len())
     };
     let mut ends = (1..words.len().min(TOWN_WORDS_MAX + 1))
         .rev()
@@ -31,11 +31,12 @@ pub(super) fn known_at_end(words: &[Word<'_>]) -> Option<usize> {
 }
 
 /// How many of the last words are the town, where the label's shape says that it ends with one.
-fn any_at_end(words: &[Word<'_>]) -> usize {
-    let has_class =
-        |from_end: usize, class| words.len() > from_end && words[words.len() - from_end].is(class);
+fn town_length_at_end(words: &[Word<'_>]) -> usize {
+    let has_class = |from_end: usize, class| {
+        words.len() > from_end && words[words.len() - from_end].has_class(class)
+    };
     let length =
-        known_at_end(words).unwrap_or(if words.len() > 2 && has_class(1, Class::TownEnd) {
+        known_town_at_end(words).unwrap_or(if words.len() > 2 && has_class(1, Class::TownEnd) {
             2
         } else {
             1
@@ -45,7 +46,7 @@ fn any_at_end(words: &[Word<'_>]) -> usize {
 
 /// Cuts off a town or a country that touches the name, in labels that give the name a column of
 /// fixed width.
-pub(super) fn before_column(label: &str) -> &str {
+pub(super) fn strip_glued_town(label: &str) -> &str {
     // Banque Populaire gives it 15 letters. A payment abroad goes on with a country's code and ends
     // with a rate.
     let card = label
@@ -82,14 +83,14 @@ impl Address {
             let is_last = after
                 .first()
                 .is_none_or(|next| next.is_code() || next.gap >= Gap::Wide)
-                || begins(after, [Class::End, Class::Country]);
+                || begins_with_class(after, [Class::End, Class::Country]);
 
             if !is_last || word.text.contains('.') {
                 None
-            } else if word.is([Class::State, Class::Country]) {
+            } else if word.has_class([Class::State, Class::Country]) {
                 Self::ending_with_code(words, index, country)
             } else if may_be_american {
-                Self::glued(&words[..index], word)
+                Self::with_glued_state(&words[..index], word)
             } else {
                 None
             }
@@ -105,10 +106,11 @@ impl Address {
     ) -> Option<Self> {
         let before = &words[..index];
         let code = &words[index];
-        let has_known_town = known_at_end(before).is_some();
+        let has_known_town = known_town_at_end(before).is_some();
         let may_be_american = matches!(country, None | Some(Country::UnitedStates));
-        let is_state =
-            code.is(Class::State) && may_be_american && (code.key != "de" || !has_known_town);
+        let is_state = code.has_class(Class::State)
+            && may_be_american
+            && (code.key != "de" || !has_known_town);
 
         // These are also a word, or the end of a name that was cut short.
         let is_ambiguous = matches!(
@@ -118,27 +120,27 @@ impl Address {
         let words_before_min = if is_ambiguous { 3 } else { 2 };
         let looks_like_code = (code.is_in_capitals() || country == Some(Country::UnitedStates))
             && index >= words_before_min
-            && words.get(index + 1).is_none_or(is_no_value);
-        let is_place = is_state || (code.is(Class::Country) && !is_ambiguous);
+            && words.get(index + 1).is_none_or(is_not_after_colon);
+        let is_place = is_state || (code.has_class(Class::Country) && !is_ambiguous);
 
         (has_known_town || (looks_like_code && is_place)).then(|| Self {
-            start: index.saturating_sub(any_at_end(before)).max(1),
+            start: index.saturating_sub(town_length_at_end(before)).max(1),
             is_american: is_state,
         })
     }
 
     /// A town that fills its column touches the state: `SAN FRANCISCOCA`.
-    fn glued(before: &[Word<'_>], word: &Word<'_>) -> Option<Self> {
+    fn with_glued_state(before: &[Word<'_>], word: &Word<'_>) -> Option<Self> {
         let (end, state) = word
             .text
             .split_at_checked(word.text.len().checked_sub(2).filter(|index| *index >= 4)?)?;
-        if !word.is_in_capitals() || !Word::new(state, state, Gap::Space).is(Class::State) {
+        if !word.is_in_capitals() || !Word::new(state, state, Gap::Space).has_class(Class::State) {
             return None;
         }
 
         let first = before.len().saturating_sub(2).max(1);
         let start = (first..=before.len()).find(|index| {
-            let town = format!("{} {end}", joined(&before[*index..]));
+            let town = format!("{} {end}", join_words(&before[*index..]));
             town.trim().len() >= 10 && brands::is_town(town.trim())
         })?;
         Some(Self {
@@ -149,16 +151,16 @@ impl Address {
 }
 
 /// `ID: 123` has no state in it.
-fn is_no_value(next: &Word<'_>) -> bool {
+fn is_not_after_colon(next: &Word<'_>) -> bool {
     next.gap != Gap::Colon
 }
 
 /// How many of the first words are the town, in a label that puts it before the name.
-pub(super) fn at_start(words: &[Word<'_>]) -> usize {
+pub(super) fn town_length_at_start(words: &[Word<'_>]) -> usize {
     let known = (1..=words.len().min(TOWN_WORDS_MAX))
         .rev()
         .find(|length| is_town(&words[..*length]));
-    let known = phrase(words, Class::CutTown)
+    let known = leading_phrase(words, Class::CutTown)
         .map(|(length, _)| length)
         .or(known);
     let is_brand_at = |index: &usize| {
@@ -166,11 +168,12 @@ pub(super) fn at_start(words: &[Word<'_>]) -> usize {
             .get(*index)
             .is_some_and(|word| brands::find(word.rest, Some(Country::France)).is_some())
     };
-    let has_class = |index: usize, class| words.get(index).is_some_and(|word| word.is(class));
+    let has_class =
+        |index: usize, class| words.get(index).is_some_and(|word| word.has_class(class));
     let fits = |length: usize| {
         words
             .get(..length)
-            .is_some_and(|town| joined(town).len() <= TOWN_LETTERS_MAX)
+            .is_some_and(|town| join_words(town).len() <= TOWN_LETTERS_MAX)
     };
     let mut length = known.unwrap_or(1 + usize::from(has_class(0, Class::TownStart)));
 
@@ -190,6 +193,6 @@ pub(super) fn at_start(words: &[Word<'_>]) -> usize {
     let before_brand = (first..=TOWN_WORDS_MAX)
         .take_while(|index| *index == first || fits(*index))
         .find(is_brand_at);
-    let has_name = words.get(length).is_some() && !begins(&words[length..], Class::End);
+    let has_name = words.get(length).is_some() && !begins_with_class(&words[length..], Class::End);
     before_brand.unwrap_or(if has_name { length } else { 0 })
 }

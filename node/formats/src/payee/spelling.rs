@@ -15,15 +15,20 @@ const TOWN_WORDS_MAX: usize = 5;
 pub(super) const AND: &str = "&";
 
 static TOWNS: LazyLock<HashSet<String>> = LazyLock::new(|| {
-    let towns = entries(include_str!("brands/towns.txt"));
+    let towns = section_entries(include_str!("brands/towns.txt"));
     towns
-        .map(|(_, town)| words(town).iter().map(|word| shortened(word)).collect())
+        .map(|(_, town)| {
+            normalise_words(town)
+                .iter()
+                .map(|word| abbreviate(word))
+                .collect()
+        })
         .collect()
 });
 
 /// Splits a text into words of small letters, and numbers. `Müller`, `MUELLER` and `MULLER` become
 /// the same word.
-pub(super) fn words(text: &str) -> Vec<String> {
+pub(super) fn normalise_words(text: &str) -> Vec<String> {
     let mut words = Vec::<String>::new();
     let mut last = ' ';
     let mut add = |letter: char| {
@@ -65,7 +70,7 @@ pub(super) fn town_length(words: &[String]) -> Option<usize> {
     let mut key = String::with_capacity(64);
     let mut longest = None;
     for (word, length) in words.iter().zip(1..=TOWN_WORDS_MAX) {
-        key.push_str(shortened(word));
+        key.push_str(abbreviate(word));
         if TOWNS.contains(&key) {
             longest = Some(length);
         }
@@ -73,7 +78,7 @@ pub(super) fn town_length(words: &[String]) -> Option<usize> {
     longest
 }
 
-fn shortened(word: &str) -> &str {
+fn abbreviate(word: &str) -> &str {
     match word {
         "saint" | "sankt" => "st",
         "sainte" => "ste",
@@ -83,7 +88,9 @@ fn shortened(word: &str) -> &str {
 }
 
 /// The lines of a list, each with the title of its section.
-pub(super) fn lines(list: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
+pub(super) fn section_lines(
+    list: &'static str,
+) -> impl Iterator<Item = (&'static str, &'static str)> {
     let mut title = "";
     list.lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
@@ -97,6 +104,9 @@ pub(super) fn lines(list: &'static str) -> impl Iterator<Item = (&'static str, &
 }
 
 /// The entries of a list that separates them by commas, each with the title of its section.
-pub(super) fn entries(list: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
-    lines(list).flat_map(|(title, line)| line.split(',').map(move |entry| (title, entry.trim())))
+pub(super) fn section_entries(
+    list: &'static str,
+) -> impl Iterator<Item = (&'static str, &'static str)> {
+    section_lines(list)
+        .flat_map(|(title, line)| line.split(',').map(move |entry| (title, entry.trim())))
 }

@@ -9,11 +9,11 @@ fn check(lines: &str) {
         let (label, expected) = line.trim().split_once(" => ")?;
         let mut parts = label.rsplit('|');
         let [description, counterparty, typed] = [(); 3].map(|()| parts.next().unwrap_or_default());
-        let guess = Guess::of(&Texts {
+        let guess = Guess::from_texts(&PaymentTexts {
             counterparty,
             description,
             types: vec![typed],
-            ..Texts::default()
+            ..PaymentTexts::default()
         });
 
         let name = |payee: Payee| {
@@ -238,9 +238,9 @@ fn a_shop_is_told_from_the_brand_that_it_resembles() {
 fn payments_with_the_same_pattern_differ_only_in_numbers_and_references() {
     let pattern = |description| {
         let mut pattern = Vec::new();
-        Texts {
+        PaymentTexts {
             description,
-            ..Texts::default()
+            ..PaymentTexts::default()
         }
         .write_pattern(&mut pattern);
         pattern

@@ -24,55 +24,55 @@ const STREET_AFTER: [&str; 9] = [
 ];
 
 static TRADES: LazyLock<Keywords> =
-    LazyLock::new(|| Keywords::read(include_str!("trades/trades.txt")));
+    LazyLock::new(|| Keywords::parse(include_str!("trades/trades.txt")));
 static PURPOSES: LazyLock<Keywords> =
-    LazyLock::new(|| Keywords::read(include_str!("trades/purposes.txt")));
+    LazyLock::new(|| Keywords::parse(include_str!("trades/purposes.txt")));
 static HEADINGS: LazyLock<Keywords> =
-    LazyLock::new(|| Keywords::read(include_str!("trades/headings.txt")));
+    LazyLock::new(|| Keywords::parse(include_str!("trades/headings.txt")));
 
 /// The category for a bank's or a person's own heading, such as `Lebensmittel`, or for a merchant
 /// category code.
 #[must_use]
-pub fn of_heading(text: &str) -> Option<&'static str> {
+pub fn category_of_heading(text: &str) -> Option<&'static str> {
     match text.trim() {
         "" => None,
         code if code.len() == 4 && code.bytes().all(|byte| byte.is_ascii_digit()) => {
-            category::of_code(code.parse().ok()?)
+            category::from_merchant_code(code.parse().ok()?)
         }
-        id if category::ALL.contains(&id) => category::named(id),
+        id if category::ALL.contains(&id) => category::from_id(id),
         text => HEADINGS
             .find(text)
-            .map_or_else(|| of_purpose(text), |found| found.category),
+            .map_or_else(|| category_of_purpose(text), |found| found.category),
     }
 }
 
 /// The category of the trade that a name mentions. Streets and the towns that are known are passed
 /// over.
 #[must_use]
-pub fn of_name(name: &str) -> Option<&'static str> {
+pub fn category_of_name(name: &str) -> Option<&'static str> {
     TRADES.find(name)?.category
 }
 
 /// The category of what a transfer, a direct debit or a bank's own charge says that it is for.
 #[must_use]
-pub fn of_purpose(text: &str) -> Option<&'static str> {
+pub fn category_of_purpose(text: &str) -> Option<&'static str> {
     let found = PURPOSES.find(text)?;
     // "Fees" are the bank's, unless they follow the name of a school.
-    if found.is_weak && found.at > 0 {
-        of_name(text).or(found.category)
+    if found.is_weak && found.index > 0 {
+        category_of_name(text).or(found.category)
     } else {
         found.category
     }
 }
 
-pub(super) fn of_words(words: &[String]) -> Option<&'static str> {
+pub(super) fn category_of_words(words: &[String]) -> Option<&'static str> {
     TRADES.find_in(words.to_vec())?.category
 }
 
 /// The category and the number of words of the trade with which these words begin.
-pub(super) fn leading(words: &[String]) -> Option<(&'static str, usize)> {
+pub(super) fn leading_trade(words: &[String]) -> Option<(&'static str, usize)> {
     TRADES
-        .leading(words)
+        .leading_entry(words)
         .and_then(|(found, length)| Some((found.category?, length)))
 }
 
@@ -89,30 +89,33 @@ pub(super) struct KeywordMatch {
     pub(super) category: Option<&'static str>,
     is_weak: bool,
     /// The position of its first word in the text.
-    at: usize,
+    index: usize,
 }
 
 impl Keywords {
-    pub(super) fn read(list: &'static str) -> Self {
+    pub(super) fn parse(list: &'static str) -> Self {
         let mut keywords = Self::default();
-        for (title, entry) in spelling::entries(list) {
+        for (title, entry) in spelling::section_entries(list) {
             let table = match entry {
                 _ if entry.ends_with('*') => &mut keywords.beginnings,
                 _ if entry.contains('*') => &mut keywords.endings,
                 _ => &mut keywords.phrases,
             };
             let found = KeywordMatch {
-                category: category::named(title),
+                category: category::from_id(title),
                 is_weak: entry.starts_with('?'),
-                at: 0,
+                index: 0,
             };
-            table.insert(without_and(spelling::words(entry)).join(" "), found);
+            table.insert(
+                without_and(spelling::normalise_words(entry)).join(" "),
+                found,
+            );
         }
         keywords
     }
 
     pub(super) fn find(&self, text: &str) -> Option<KeywordMatch> {
-        self.find_in(spelling::words(text))
+        self.find_in(spelling::normalise_words(text))
     }
 
     fn find_in(&self, words: Vec<String>) -> Option<KeywordMatch> {
@@ -127,7 +130,7 @@ impl Keywords {
         while index < words.len() {
             let town = spelling::town_length(&words[index..]).unwrap_or(0);
             let Some((found, length)) = self
-                .leading(&words[index..])
+                .leading_entry(&words[index..])
                 .filter(|(_, length)| *length > town)
             else {
                 index += town.max(1);
@@ -145,10 +148,10 @@ impl Keywords {
             match found.is_weak {
                 _ if is_place => {}
                 false if found.category.is_some() => {
-                    return Some(KeywordMatch { at: index, ..found });
+                    return Some(KeywordMatch { index, ..found });
                 }
                 _ if weak.is_some_and(|weak| weak.category.is_some()) => {}
-                _ => weak = Some(KeywordMatch { at: index, ..found }),
+                _ => weak = Some(KeywordMatch { index, ..found }),
             }
             index += length;
         }
@@ -156,7 +159,7 @@ impl Keywords {
     }
 
     /// The longest entry with which these words begin, and its number of words.
-    fn leading(&self, words: &[String]) -> Option<(KeywordMatch, usize)> {
+    fn leading_entry(&self, words: &[String]) -> Option<(KeywordMatch, usize)> {
         let mut key = String::with_capacity(64);
         let mut phrase = None;
         for (word, length) in words.iter().zip(1..=PHRASE_WORDS_MAX) {
@@ -199,8 +202,8 @@ mod tests {
         ] {
             let mut seen = HashMap::new();
             let mut wrong = Vec::new();
-            for (title, entry) in spelling::entries(list) {
-                let words = without_and(spelling::words(entry));
+            for (title, entry) in spelling::section_entries(list) {
+                let words = without_and(spelling::normalise_words(entry));
                 let fits = match &words[..] {
                     [word] if entry.contains('*') => AFFIX_BYTES.contains(&word.len()),
                     words => !entry.contains('*') && (1..=PHRASE_WORDS_MAX).contains(&words.len()),
@@ -233,7 +236,7 @@ mod tests {
             ("HOTEL DE VILLE", None),
             ("BARNABY", None),
         ] {
-            assert_eq!(of_name(name), category, "{name}");
+            assert_eq!(category_of_name(name), category, "{name}");
         }
     }
 
@@ -250,7 +253,7 @@ mod tests {
             ("RETRAIT DAB 12/01", Some("cash")),
             ("Danke für gestern", None),
         ] {
-            assert_eq!(of_purpose(label), category, "{label}");
+            assert_eq!(category_of_purpose(label), category, "{label}");
         }
     }
 }

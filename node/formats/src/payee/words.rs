@@ -103,7 +103,7 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    pub(super) fn is(self, classes: impl AsRef<[Class]>) -> bool {
+    pub(super) fn has_class(self, classes: impl AsRef<[Class]>) -> bool {
         classes
             .as_ref()
             .iter()
@@ -162,13 +162,13 @@ pub(super) struct Word<'t> {
     /// Its letters and digits, as [`key`] writes them.
     pub(super) key: String,
     pub(super) gap: Gap,
-    pub(super) digits: usize,
+    pub(super) digit_count: usize,
     entry: Entry,
 }
 
 impl<'t> Word<'t> {
     pub(super) fn new(text: &'t str, rest: &'t str, gap: Gap) -> Self {
-        let key = compact(text);
+        let key = key_without_spaces(text);
         let mut entry = TABLE.get(&key).copied().unwrap_or_default();
         if entry.classes == 0 && text.contains('-') {
             entry = hyphenated_entry(text).unwrap_or(entry);
@@ -178,20 +178,20 @@ impl<'t> Word<'t> {
             text,
             rest,
             gap,
-            digits: key.bytes().filter(u8::is_ascii_digit).count(),
+            digit_count: key.bytes().filter(u8::is_ascii_digit).count(),
             key,
             entry,
         }
     }
 
-    pub(super) fn is(&self, classes: impl AsRef<[Class]>) -> bool {
-        self.entry.is(classes)
+    pub(super) fn has_class(&self, classes: impl AsRef<[Class]>) -> bool {
+        self.entry.has_class(classes)
     }
 
     /// Whether banks use it in their own part of a label.
-    pub(super) fn is_banks(&self) -> bool {
+    pub(super) fn is_bank_word(&self) -> bool {
         use Class::{Card, Charge, Debit, End, Fee, Generic, Lead, Month, Purpose, Transfer};
-        self.is([
+        self.has_class([
             Generic, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month,
         ])
     }
@@ -199,8 +199,8 @@ impl<'t> Word<'t> {
     /// Whether it is a number, a date, a reference or a masked card number.
     pub(super) fn is_code(&self) -> bool {
         let is_masked = self.key.len() > 2 && self.key.bytes().all(|letter| letter == b'x');
-        self.digits > 1
-            || (self.digits == 1 && self.key.len() == 1)
+        self.digit_count > 1
+            || (self.digit_count == 1 && self.key.len() == 1)
             || is_masked
             || self.text.starts_with('#')
     }
@@ -233,12 +233,17 @@ fn hyphenated_entry(text: &str) -> Option<Entry> {
     use Class::{Card, Debit, Generic, Lead, Standing, Transfer};
     let parts: Vec<Entry> = text
         .split('-')
-        .map(|part| TABLE.get(&compact(part)).copied().unwrap_or_default())
+        .map(|part| {
+            TABLE
+                .get(&key_without_spaces(part))
+                .copied()
+                .unwrap_or_default()
+        })
         .collect();
     let are_bank_words = parts
         .iter()
-        .all(|part| part.is([Lead, Card, Debit, Transfer, Standing, Generic]));
-    if !are_bank_words && !parts.iter().all(|part| part.is(Class::Given)) {
+        .all(|part| part.has_class([Lead, Card, Debit, Transfer, Standing, Generic]));
+    if !are_bank_words && !parts.iter().all(|part| part.has_class(Class::Given)) {
         return None;
     }
 
@@ -249,7 +254,7 @@ fn hyphenated_entry(text: &str) -> Option<Entry> {
     })
 }
 
-fn compact(text: &str) -> String {
+fn key_without_spaces(text: &str) -> String {
     let mut key = key(text);
     key.retain(|letter| letter != ' ');
     key
@@ -262,7 +267,7 @@ fn is_domain_ending(text: &str) -> bool {
 }
 
 /// The gap that a character makes, given the word so far and the text after it.
-fn gap(letter: char, word: &str, after: &str) -> Option<Gap> {
+fn classify_gap(letter: char, word: &str, after: &str) -> Option<Gap> {
     let is_digit = |letter: char| letter.is_ascii_digit();
     match letter {
         ',' | ':' | '/' if word.ends_with(is_digit) && after.starts_with(is_digit) => None,
@@ -291,14 +296,14 @@ fn gap(letter: char, word: &str, after: &str) -> Option<Gap> {
 }
 
 /// Splits a label into at most [`WORDS_MAX`] words.
-pub(super) fn split(label: &str) -> Vec<Word<'_>> {
+pub(super) fn split_label(label: &str) -> Vec<Word<'_>> {
     let mut words = Vec::new();
     let mut start = 0;
     let mut gap_before = None;
     for (offset, letter) in label.char_indices().chain([(label.len(), ' ')]) {
         let text = &label[start..offset];
         let next = offset + letter.len_utf8();
-        let found = gap(letter, text, label.get(next..).unwrap_or_default());
+        let found = classify_gap(letter, text, label.get(next..).unwrap_or_default());
 
         // A number sign begins a word of its own.
         let Some(found) = found.or((letter == '#' && !text.is_empty()).then_some(Gap::Space))
@@ -327,18 +332,18 @@ pub(super) fn split(label: &str) -> Vec<Word<'_>> {
 
 /// The longest entry of one of these classes with which the words begin, and the number of its
 /// words.
-pub(super) fn phrase(
+pub(super) fn leading_phrase(
     words: &[Word<'_>],
     classes: impl AsRef<[Class]> + Copy,
 ) -> Option<(usize, Entry)> {
     let first = words.first()?;
-    let mut found = first.is(classes).then_some((1, first.entry));
+    let mut found = first.has_class(classes).then_some((1, first.entry));
     if first.entry.begins_phrase {
         let mut text = first.key.clone();
         for (length, word) in (2..=PHRASE_WORDS_MAX).zip(&words[1..]) {
             text.extend([" ", word.key.as_str()]);
             if let Some(entry) = TABLE.get(&text)
-                && entry.is(classes)
+                && entry.has_class(classes)
             {
                 found = Some((length, *entry));
             }
@@ -347,13 +352,13 @@ pub(super) fn phrase(
     found
 }
 
-pub(super) fn begins(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> bool {
-    phrase(words, classes).is_some()
+pub(super) fn begins_with_class(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> bool {
+    leading_phrase(words, classes).is_some()
 }
 
 /// Whether an entry of one of these classes stands anywhere among the words.
-pub(super) fn has(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> bool {
-    (0..words.len()).any(|start| begins(&words[start..], classes))
+pub(super) fn contains_class(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> bool {
+    (0..words.len()).any(|start| begins_with_class(&words[start..], classes))
 }
 
 #[cfg(test)]
@@ -364,7 +369,7 @@ mod tests {
     fn each_entry_is_written_as_a_label_is_read() {
         for entry in TABLE.keys() {
             assert!(
-                *entry == key(entry) && (1..=PHRASE_WORDS_MAX).contains(&split(entry).len()),
+                *entry == key(entry) && (1..=PHRASE_WORDS_MAX).contains(&split_label(entry).len()),
                 "{entry:?}"
             );
         }

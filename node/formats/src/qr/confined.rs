@@ -19,19 +19,19 @@ const LIMITS: Limits = Limits {
 };
 
 /// The sandbox job that reads a QR code from a picture.
-pub static PICTURE: Job = Job::new("picture", LIMITS, work);
+pub static PICTURE_JOB: Job = Job::new("picture", LIMITS, run_in_child);
 
 /// Returns the text of the QR code in a picture file. This blocks.
 ///
 /// # Errors
 /// [`Stopped`] if the child fails. The inner error says why the picture gave no text.
 pub fn scan(file: &[u8]) -> Result<Result<String, ReadError>, Stopped> {
-    PICTURE
+    PICTURE_JOB
         .run(&(), Cursor::new(file), Some(file.len() as u64))?
-        .json(ANSWER_MAX_BYTES)
+        .require_json(ANSWER_MAX_BYTES)
 }
 
-fn work(parent: &Parent) -> io::Result<()> {
-    let text = allod_qr::read(&parent.whole_file()?);
+fn run_in_child(parent: &Parent) -> io::Result<()> {
+    let text = allod_qr::read(&parent.read_whole_file()?);
     parent.send_json(&text.map(|text| text.to_string()))
 }

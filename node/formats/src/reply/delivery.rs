@@ -23,25 +23,25 @@ pub enum Delivery {
 
 /// How much of a report's prose is searched. The returned mail follows it.
 const PROSE_BYTES: usize = 2_000;
-const DAEMONS: &str =
+const DAEMON_SENDERS: &str =
     "mailer-daemon|mailer_daemon|mailerdaemon|postmaster|post_master|mail delivery|<>";
 const FAILURE_SUBJECTS: &str = "undeliver|returned mail|returned to sender|failure notice|\
     delivery fail|mail failure|delivery status notification|could not be delivered|non remis|\
     non distribu|unzustellbar";
 const DELAY_SUBJECTS: &str = "delay|warning|still being retried|retardé|différé|verzögert";
-const DELAYS: &str = "warning only|warning message only|only a warning|not need to resend|\
+const DELAY_PHRASES: &str = "warning only|warning message only|only a warning|not need to resend|\
     not yet been delivered|has been delayed|is delayed|will keep trying|will continue to try|\
     will be retried|will retry|attempts will continue";
-const FAILURES: &str = "permanent|given up|giving up|not be delivered|n't be delivered|\
+const FAILURE_PHRASES: &str = "permanent|given up|giving up|not be delivered|n't be delivered|\
     not delivered|undeliver|able to deliver|invalid|failed|failure|unknown|not found|not exist|\
     rejected|quota|is full|550 |552 |553 |554 ";
 
-fn has(text: &str, phrases: &str) -> bool {
+fn has_any_phrase(text: &str, phrases: &str) -> bool {
     phrases.split('|').any(|phrase| text.contains(phrase))
 }
 
 /// What a mail reports. `raw` is its undecoded body, and `text` is what a person would read.
-pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Delivery> {
+pub(super) fn parse_report(mail: &Message<'_>, raw: &str, text: &str) -> Option<Delivery> {
     let header = |name: &'static str| {
         mail.header_raw(name)
             .unwrap_or_default()
@@ -51,13 +51,13 @@ pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Deli
     let media = header("content-type");
     let subject = mail.subject().unwrap_or_default().to_lowercase();
     let is_report = media.starts_with("multipart/report");
-    if is_report && has(&media, "disposition-notification|feedback-report") {
+    if is_report && has_any_phrase(&media, "disposition-notification|feedback-report") {
         return Some(Delivery::Other);
     }
 
     let names_failed = !header("x-failed-recipients").is_empty();
-    let is_daemon = has(&header("from"), DAEMONS);
-    let has_subject = has(&subject, FAILURE_SUBJECTS);
+    let is_daemon = has_any_phrase(&header("from"), DAEMON_SENDERS);
+    let has_subject = has_any_phrase(&subject, FAILURE_SUBJECTS);
 
     // A clerk may forward a bounce, or write about one. A notice of absence has no return path
     // either.
@@ -75,9 +75,11 @@ pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Deli
         .iter()
         .find(|part| mime::media_type(part).ends_with("delivery-status"));
     let status = status
-        .and_then(|part| mime::content(mail, part))
+        .and_then(|part| mime::part_bytes(mail, part))
         .unwrap_or_default();
-    if let Some(delivery) = action(&String::from_utf8_lossy(&status)).or_else(|| action(raw)) {
+    if let Some(delivery) =
+        worst_action(&String::from_utf8_lossy(&status)).or_else(|| worst_action(raw))
+    {
         return Some(delivery);
     }
 
@@ -86,16 +88,17 @@ pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Deli
         .split_whitespace()
         .join(" ");
     let prose = prose.to_lowercase();
-    if has(&subject, DELAY_SUBJECTS) || has(&prose, DELAYS) {
+    if has_any_phrase(&subject, DELAY_SUBJECTS) || has_any_phrase(&prose, DELAY_PHRASES) {
         Some(Delivery::Delayed)
     } else {
         // A postmaster also answers in person, or is on holiday.
-        (names_failed || has_subject || has(&prose, FAILURES)).then_some(Delivery::Failed)
+        (names_failed || has_subject || has_any_phrase(&prose, FAILURE_PHRASES))
+            .then_some(Delivery::Failed)
     }
 }
 
 /// The worst of a report's `Action` lines.
-fn action(status: &str) -> Option<Delivery> {
+fn worst_action(status: &str) -> Option<Delivery> {
     let lower = status.to_ascii_lowercase();
     let actions: Vec<&str> = lower
         .lines()
@@ -108,6 +111,6 @@ fn action(status: &str) -> Option<Delivery> {
     ];
     let worst = outcomes
         .into_iter()
-        .find(|(words, _)| actions.iter().any(|action| has(action, words)));
+        .find(|(words, _)| actions.iter().any(|action| has_any_phrase(action, words)));
     worst.map(|(_, delivery)| delivery)
 }

@@ -1,9 +1,9 @@
-use allod_platform::sandbox::sent;
+use allod_platform::sandbox::encode_frames;
 
 use super::*;
 
-fn contents(mail: &str) -> Contents {
-    Contents::of(
+fn contents(mail: &str) -> MailContents {
+    MailContents::parse(
         mail.replace('\n', "\r\n").as_bytes(),
         &["5eed".to_owned(), "r-12345678".to_owned()],
     )
@@ -101,23 +101,25 @@ fn a_hostile_child_gets_past_no_limit() {
         name: format!("\u{1b}{}.csv", "n".repeat(500)),
         bytes: Vec::new(),
     };
-    let text = format!("\u{1b}[2J{}", "é".repeat(TEXT_MAX));
-    let summary = serde_json::to_vec(&Contents {
+    let text = format!("\u{1b}[2J{}", "é".repeat(TEXT_MAX_CHARS));
+    let summary = serde_json::to_vec(&MailContents {
         text,
         files: vec![file; 11],
-        ..Contents::default()
+        ..MailContents::default()
     })
     .unwrap();
     let with_files = |count| {
         let frames = [vec![summary.as_slice()], vec![b"x".as_slice(); count]].concat();
-        receive(REPLY.replay(&sent(&frames), b""))
+        receive(REPLY_JOB.replay(&encode_frames(&frames), b""))
     };
     let read = with_files(FILES_MAX).unwrap();
-    assert!(read.is_cut && read.text.starts_with("[2J") && read.text.chars().count() == TEXT_MAX);
+    assert!(
+        read.is_cut && read.text.starts_with("[2J") && read.text.chars().count() == TEXT_MAX_CHARS
+    );
     assert!(
         read.files
             .iter()
-            .all(|file| file.name.len() == NAME_MAX && file.name.ends_with("n.csv"))
+            .all(|file| file.name.len() == NAME_MAX_CHARS && file.name.ends_with("n.csv"))
     );
     assert!(with_files(FILES_MAX + 1).is_err());
 }

@@ -6,7 +6,7 @@ use allod_platform::sandbox::Stopped;
 use crate::value;
 
 fn read(text: &str) -> Result<Imported, ImportError> {
-    import::read(text.as_bytes(), Hints::of("file", None, None))
+    import::read(text.as_bytes(), Hints::new("file", None, None))
 }
 
 #[test]

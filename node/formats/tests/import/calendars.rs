@@ -183,7 +183,7 @@ fn an_exception_is_no_version_and_a_shared_uid_loses_no_event() {
     assert!(
         bins.records
             .iter()
-            .all(|event| event.identity.given.is_none())
+            .all(|event| event.identity.source_id.is_none())
     );
 }
 
@@ -259,7 +259,7 @@ fn a_moved_occurrence_keeps_its_identity_in_whichever_zone_it_is_named() {
             .records
             .remove(0)
             .identity
-            .given
+            .source_id
             .unwrap()
     };
     assert_eq!(

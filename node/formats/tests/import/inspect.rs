@@ -61,7 +61,7 @@ pub fn holds(record: &ImportItem, expected: &[(&str, Type, &str)]) {
     for (field, value_type, text) in expected {
         let value = value(record, field);
         assert_eq!(
-            (value.kind_of(), value.to_string().as_str()),
+            (value.value_type(), value.to_string().as_str()),
             (*value_type, *text),
             "{field}"
         );
@@ -146,9 +146,12 @@ pub fn is_the_same_when_rewritten(name: &str, original: &[u8], word: &str) {
                 .iter()
                 .map(|(name, value)| (name.to_string(), value.to_string()))
                 .collect();
-            (record.record.to_string(), (record.identity.given, fields))
+            (
+                record.record.to_string(),
+                (record.identity.source_id, fields),
+            )
         };
-        let imported = read_as_written(bytes, Hints::of("x.csv", None, Some(&kind(word))));
+        let imported = read_as_written(bytes, Hints::new("x.csv", None, Some(&kind(word))));
 
         imported
             .unwrap_or_else(|why| panic!("{told}: {why:?}"))

@@ -109,7 +109,7 @@ impl Samples {
         let is_told = name.starts_with("csv/") || name.starts_with("json/");
         crate::read_as_written(
             &self.bytes(name),
-            Hints::of(name, None, is_told.then_some(&kind)),
+            Hints::new(name, None, is_told.then_some(&kind)),
         )
     }
 }
@@ -195,7 +195,7 @@ fn shared_samples_of_statements_add_up_and_begin_on_their_day() {
     for (name, count, sum) in STATEMENTS {
         let amounts = rows(&samples.read(name).expect(name), "amount");
         let found = amounts.iter().try_fold(Decimal::new(0, 0), |sum, amount| {
-            sum.plus(Decimal::parse(amount)?)
+            sum.checked_add(Decimal::parse(amount)?)
         });
         assert_eq!(
             (amounts.len(), found),

@@ -16,7 +16,7 @@ fn sample(name: &str) -> Vec<u8> {
 
 /// Reads a sample without being told its format.
 fn read(name: &str, word: &str) -> Imported {
-    import::read(&sample(name), Hints::of(name, None, Some(&kind(word)))).unwrap()
+    import::read(&sample(name), Hints::new(name, None, Some(&kind(word)))).unwrap()
 }
 
 use Type::{Boolean, Bytes, Date, Decimal, Instant, Integer, List, Text};

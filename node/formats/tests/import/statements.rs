@@ -64,7 +64,7 @@ fn an_identifier_that_one_file_uses_twice_loses_no_payment() {
     assert!(
         both.records
             .iter()
-            .all(|payment| payment.identity.given.is_none())
+            .all(|payment| payment.identity.source_id.is_none())
     );
 }
 

@@ -8,7 +8,7 @@ use std::path::Path;
 use allod_core::failure::Failure;
 use serde::de::IgnoredAny;
 
-use super::{GATEWAY_EXAMPLE, GatewaySettings, edit};
+use super::{GATEWAY_EXAMPLE, GatewaySettings, edit_settings_file};
 
 impl GatewaySettings {
     /// The lines of the table, or none if nothing is set.
@@ -47,10 +47,10 @@ impl GatewaySettings {
         // A line break would end the comment.
         let comment = disabled_address
             .filter(|address| !address.contains(char::is_control))
-            .map(|address| format!("# address = {}\n", super::quoted(&address)))
+            .map(|address| format!("# address = {}\n", super::toml_string(&address)))
             .unwrap_or_default();
 
-        edit(home, |text, _: IgnoredAny| {
+        edit_settings_file(home, |text, _: IgnoredAny| {
             let rest = text.replace(GATEWAY_EXAMPLE, "");
             *text = format!("{rest}\n[gateway]\n{comment}{}", gateway.to_text());
         })
@@ -61,7 +61,7 @@ impl GatewaySettings {
 mod tests {
     use std::fs;
 
-    use allod_core::kind::KindWord;
+    use allod_core::kind::ConfiguredKind;
 
     use super::*;
     use crate::config::{FILE, Settings};
@@ -69,9 +69,14 @@ mod tests {
     #[test]
     fn an_address_with_line_breaks_writes_no_settings() {
         let home = tempfile::tempdir().unwrap();
-        Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1)
-            .write(home.path())
-            .unwrap();
+        Settings::new(
+            "n".to_owned(),
+            "shop".to_owned(),
+            ConfiguredKind::Company,
+            1,
+        )
+        .write(home.path())
+        .unwrap();
         GatewaySettings::restore(
             home.path(),
             "address = \"a\\nprivate_webhooks = true\\n#\"\ntls_cert = 'a'",
@@ -92,9 +97,14 @@ mod tests {
         for has_files in [true, false] {
             let home = tempfile::tempdir().unwrap();
             let home = home.path();
-            Settings::new("n".to_owned(), "shop".to_owned(), KindWord::Vendor, 1)
-                .write(home)
-                .unwrap();
+            Settings::new(
+                "n".to_owned(),
+                "shop".to_owned(),
+                ConfiguredKind::Company,
+                1,
+            )
+            .write(home)
+            .unwrap();
             if has_files {
                 for file in ["a.crt", "a.key"] {
                     fs::write(home.join(file), "").unwrap();

@@ -9,7 +9,7 @@ use allod_core::failure::Failure;
 use allod_platform::home::{WithPath, replace_file};
 use serde::{Deserialize, Serialize};
 
-use super::read_small;
+use super::read_settings_file;
 
 const OUTSIDE_FILE: &str = "outside.toml";
 
@@ -32,9 +32,9 @@ impl OutsideFile {
     /// Loads the file. An unreadable one counts as empty, so that no port is opened by mistake.
     #[must_use]
     pub fn load(home: &Path) -> Self {
-        let text = read_small(&home.join(OUTSIDE_FILE)).unwrap_or_default();
+        let text = read_settings_file(&home.join(OUTSIDE_FILE)).unwrap_or_default();
         let file = toml::from_str::<Self>(&text).ok();
-        file.filter(|file| super::announced(&file.forwarded).is_ok())
+        file.filter(|file| super::normalize_announced(&file.forwarded).is_ok())
             .unwrap_or_default()
     }
 

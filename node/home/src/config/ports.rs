@@ -8,10 +8,10 @@ use std::{
 };
 
 use allod_platform::home::replace_file;
-use allod_protocol::model::address::dial_address;
+use allod_protocol::model::address::parse_multiaddr;
 use serde::{Deserialize, Serialize};
 
-use super::read_small;
+use super::read_settings_file;
 
 const PORTS_FILE: &str = "ports.toml";
 
@@ -31,13 +31,13 @@ impl Ports {
     /// Loads the remembered ports. An unreadable file counts as empty, so new ports are chosen.
     #[must_use]
     pub fn load(home: &Path) -> Self {
-        let text = read_small(&home.join(PORTS_FILE)).unwrap_or_default();
+        let text = read_settings_file(&home.join(PORTS_FILE)).unwrap_or_default();
         toml::from_str(&text).unwrap_or_default()
     }
 
     /// Replaces port 0 by the remembered port if that is free, or else by a new one. Other
     /// addresses are returned unchanged.
-    pub fn choose(&mut self, address: &str) -> String {
+    pub fn choose_free(&mut self, address: &str) -> String {
         let remembered = self
             .0
             .get(address)
@@ -51,7 +51,7 @@ impl Ports {
 
     /// Replaces port 0 by the remembered port, even if that is taken, because a company's customers
     /// dial it. A new address gets the port of the other addresses, or else `default_port`.
-    pub fn keep(&mut self, address: &str, default_port: u16) -> String {
+    pub fn choose_fixed(&mut self, address: &str, default_port: u16) -> String {
         let endings = [("/tcp/0", "tcp", ""), ("/udp/0/quic-v1", "udp", "/quic-v1")];
         let Some((ending, transport, suffix)) = endings
             .into_iter()
@@ -61,7 +61,8 @@ impl Ports {
         };
 
         let host = &address[..address.len() - ending.len()];
-        if !host.starts_with("/ip") || dial_address(&format!("{host}/tcp/{default_port}")).is_none()
+        if !host.starts_with("/ip")
+            || parse_multiaddr(&format!("{host}/tcp/{default_port}")).is_none()
         {
             return address.to_owned();
         }
@@ -126,14 +127,14 @@ mod tests {
         let home = tempfile::tempdir().unwrap();
         let address = "/ip4/127.0.0.1/tcp/0";
         let mut ports = Ports::load(home.path());
-        let first = ports.choose(address);
+        let first = ports.choose_free(address);
         ports.save(home.path()).unwrap();
         let mut again = Ports::load(home.path());
-        assert_eq!(again.choose(address), first);
+        assert_eq!(again.choose_free(address), first);
 
         let port: u16 = first.rsplit('/').next().unwrap().parse().unwrap();
         let _taken = TcpListener::bind(("127.0.0.1", port)).unwrap();
-        let other = again.choose(address);
+        let other = again.choose_free(address);
         assert_ne!(other, first);
         assert!(other.starts_with("/ip4/127.0.0.1/tcp/"));
         assert_ne!(other, address);
@@ -143,16 +144,19 @@ mod tests {
     fn a_company_keeps_its_port_also_at_another_address() {
         let mut ports = Ports::default();
         assert_eq!(
-            ports.keep("/ip4/127.0.0.1/tcp/0", 12_345),
+            ports.choose_fixed("/ip4/127.0.0.1/tcp/0", 12_345),
             "/ip4/127.0.0.1/tcp/12345"
         );
         assert_eq!(
-            ports.keep("/ip4/127.0.0.1/tcp/0", 23_456),
+            ports.choose_fixed("/ip4/127.0.0.1/tcp/0", 23_456),
             "/ip4/127.0.0.1/tcp/12345"
         );
-        assert_eq!(ports.keep("/ip6/::/tcp/0", 23_456), "/ip6/::/tcp/12345");
         assert_eq!(
-            ports.keep("/ip6/::/udp/0/quic-v1", 23_456),
+            ports.choose_fixed("/ip6/::/tcp/0", 23_456),
+            "/ip6/::/tcp/12345"
+        );
+        assert_eq!(
+            ports.choose_fixed("/ip6/::/udp/0/quic-v1", 23_456),
             "/ip6/::/udp/23456/quic-v1"
         );
 
@@ -162,7 +166,7 @@ mod tests {
             "junk",
             "/ip4/::1/tcp/0",
         ] {
-            assert_eq!(ports.keep(other, 23_456), other);
+            assert_eq!(ports.choose_fixed(other, 23_456), other);
         }
     }
 
@@ -176,11 +180,11 @@ mod tests {
             "junk",
             "/ip4/::1/tcp/0",
         ] {
-            assert_eq!(ports.choose(address), address);
+            assert_eq!(ports.choose_free(address), address);
         }
         assert!(
             ports
-                .choose("/ip4/127.0.0.1/udp/0/quic-v1")
+                .choose_free("/ip4/127.0.0.1/udp/0/quic-v1")
                 .ends_with("/quic-v1")
         );
     }

@@ -6,7 +6,7 @@ use allod_core::failure::Failure;
 use allod_platform::home::WithPath;
 use serde::Deserialize;
 
-use super::{FILE, Settings, quoted, read_small};
+use super::{FILE, Settings, read_settings_file, toml_string};
 
 /// The `[store.postgres]` table of the settings.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -23,10 +23,10 @@ impl PostgresSettings {
     /// A home's settings file with this table at its end. The rest stays as its owner wrote it.
     pub(crate) fn appended_to(&self, home: &Path) -> Result<String, Failure> {
         let path = home.join(FILE);
-        let former = read_small(&path).with_path(&path)?;
+        let former = read_settings_file(&path).with_path(&path)?;
         let text = format!("{former}\n{}", self.to_text());
         // An inline table `store` takes no further key.
-        Settings::read(&text, &path)?;
+        Settings::parse(&text, &path)?;
         Ok(text)
     }
 
@@ -37,8 +37,8 @@ impl PostgresSettings {
              url_file = {}\n\
              secret_file = {}\n\
              shard = {}\n",
-            quoted(&self.url_file.to_string_lossy()),
-            quoted(&self.secret_file.to_string_lossy()),
+            toml_string(&self.url_file.to_string_lossy()),
+            toml_string(&self.secret_file.to_string_lossy()),
             self.shard,
         )
     }

@@ -8,9 +8,11 @@ use std::{path::Path, sync::Arc, thread};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_platform::{home::Home, rng};
 use allod_protocol::step::{job::Job, store::Store, tx::Tx};
-use allod_store::postgres::{Database, DatabaseError, Pace, PostgresStore, Shard, Watched};
+use allod_store::postgres::{
+    Database, DatabaseError, LeaseTiming, PostgresStore, Shard, WatchOutcome,
+};
 
-use super::{confirm_own, open_vault, read, seizing};
+use super::{offline_shard, open_vault, read_credentials, require_own_shard};
 use crate::{clock::Clock, config::Settings};
 
 /// Seals the store of this home under the secret in another file. After an interruption it can be
@@ -31,7 +33,8 @@ pub fn replace(dir: &Path, new_file: &Path) -> Result<String, Failure> {
     let _home = Home::open(dir)?;
 
     let open_with = |file| {
-        read(&postgres.url_file, file).map(|(target, secret)| Database::open(target, secret))
+        read_credentials(&postgres.url_file, file)
+            .map(|(target, secret)| Database::open(target, secret))
     };
     let database = match (open_with(&postgres.secret_file)?, open_with(new_file)?) {
         (Ok(_), Ok(_)) => return Err(NodeRefusal::DatabaseSameSecret {}.into()),
@@ -39,16 +42,16 @@ pub fn replace(dir: &Path, new_file: &Path) -> Result<String, Failure> {
         (Err(DatabaseError::WrongSecret), Ok(_)) => return Ok(old_file),
         (database, _) => database?,
     };
-    confirm_own(&database, postgres.shard, &settings.node)?;
+    require_own_shard(&database, postgres.shard, &settings.node)?;
 
-    for row in database.shards()? {
-        let shard = seizing::hold(&database, row.shard, dir)?;
-        let planned = plan_resealing(&shard);
+    for row in database.load_shards()? {
+        let shard = offline_shard::open_shard(&database, row.shard, dir)?;
+        let planned = schedule_resealing(&shard);
         shard.release();
         planned?;
     }
 
-    let (_, new) = read(&postgres.url_file, new_file)?;
+    let (_, new) = read_credentials(&postgres.url_file, new_file)?;
     if database.replace_secret(&new)? {
         Ok(old_file)
     } else {
@@ -58,19 +61,19 @@ pub fn replace(dir: &Path, new_file: &Path) -> Result<String, Failure> {
 
 /// Takes over a shard that nobody serves, and gives it the jobs. It waits out a writer that was
 /// killed.
-fn plan_resealing(shard: &Arc<Shard>) -> Result<(), Failure> {
+fn schedule_resealing(shard: &Arc<Shard>) -> Result<(), Failure> {
     let vault = loop {
-        match shard.watch()? {
-            Watched::TakenOver(vault) => break open_vault(&vault)?,
-            Watched::Still => thread::sleep(Pace::default().heartbeat / 2),
-            Watched::Written => return Err(NodeRefusal::DatabaseInUse {}.into()),
-            Watched::Filling => {
+        match shard.try_take_over()? {
+            WatchOutcome::TakenOver(vault) => break open_vault(&vault)?,
+            WatchOutcome::Idle => thread::sleep(LeaseTiming::default().heartbeat / 2),
+            WatchOutcome::Written => return Err(NodeRefusal::DatabaseInUse {}.into()),
+            WatchOutcome::Filling => {
                 return Err(NodeRefusal::ShardFilling {
                     shard: shard.number().into(),
                 }
                 .into());
             }
-            Watched::Unknown(error) => return Err(error.into()),
+            WatchOutcome::Unknown(error) => return Err(error.into()),
         }
     };
 
@@ -78,7 +81,7 @@ fn plan_resealing(shard: &Arc<Shard>) -> Result<(), Failure> {
     let mut rng = rng();
     let mut tx = Tx::new(&store, &vault, &mut rng, Clock::start().now());
     for bucket in 0..=u8::MAX {
-        Job::reseal(&mut tx, bucket)?;
+        Job::schedule_reseal(&mut tx, bucket)?;
     }
     let (writes, _) = tx.finish();
     Ok(store.commit(&writes)?)

@@ -8,7 +8,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_platform::home::WithPath;
-use allod_store::postgres::{Database, Pace, Replicas, ShardRow, State, marks_of};
+use allod_store::postgres::{Database, LeaseTiming, Replicas, ShardRow, ShardState, read_marks};
 use itertools::Itertools;
 
 use crate::{
@@ -23,12 +23,14 @@ pub fn examine(home: &Path, settings: &Settings) -> Vec<Check> {
     };
 
     let mut checks = Vec::new();
-    for path in database::open_to_others(&postgres.url_file, &postgres.secret_file) {
-        checks.push(Check::bad("vault", "doctor-file-open").text("path", path.to_string_lossy()));
+    for path in database::files_readable_by_others(&postgres.url_file, &postgres.secret_file) {
+        checks.push(
+            Check::problem("vault", "doctor-file-open").with_text("path", path.to_string_lossy()),
+        );
     }
     match examine_database(home, settings, postgres) {
         Ok(more) => checks.extend(more),
-        Err(failure) => checks.push(Check::failed("postgres", failure)),
+        Err(failure) => checks.push(Check::from_failure("postgres", failure)),
     }
     checks
 }
@@ -39,13 +41,13 @@ fn examine_database(
     postgres: &PostgresSettings,
 ) -> Result<Vec<Check>, Failure> {
     // The marks are read first, since a commit may raise one while the rows are on their way.
-    let marks = marks_of(home).with_path(home)?;
+    let marks = read_marks(home).with_path(home)?;
     let database = database::open(postgres)?;
-    let rows = database.shards()?;
+    let rows = database.load_shards()?;
     let number = postgres.shard;
 
     let own = check_own_shard(&database, &rows, &marks, number, &settings.node)
-        .unwrap_or_else(|failure| Check::failed("shard", failure));
+        .unwrap_or_else(|failure| Check::from_failure("shard", failure));
 
     let (mut gone_back, others): (Vec<_>, Vec<_>) = rows
         .iter()
@@ -56,17 +58,18 @@ fn examine_database(
     shard_checks.extend(report_shards("doctor-shards-went-back", &gone_back));
     shard_checks.extend(report_shards(
         "doctor-shards-unserved",
-        &unserved(&database, others)?,
+        &find_unserved(&database, others)?,
     ));
     if shard_checks.is_empty() && own.ok {
-        shard_checks
-            .push(Check::ok("shards", "doctor-shards-ok").number("count", rows.len() as u64));
+        shard_checks.push(
+            Check::passed("shards", "doctor-shards-ok").with_number("count", rows.len() as u64),
+        );
     }
 
     let mut checks = vec![
-        Check::ok("postgres", "doctor-postgres-ok"),
+        Check::passed("postgres", "doctor-postgres-ok"),
         own,
-        replicas(database.replicas()?),
+        check_replicas(database.load_replicas()?),
     ];
     checks.extend(shard_checks);
     Ok(checks)
@@ -84,24 +87,24 @@ fn check_own_shard(
         .iter()
         .find(|row| row.shard == number)
         .ok_or(NodeRefusal::ShardLost { shard })?;
-    database::confirm_own(database, number, node)?;
-    database::open_vault(&database.vault(number)?)?;
+    database::require_own_shard(database, number, node)?;
+    database::open_vault(&database.load_vault(number)?)?;
 
-    if row.state == State::Filling {
+    if row.state == ShardState::Filling {
         return Err(NodeRefusal::ShardFilling { shard }.into());
     }
     if has_gone_back(row, marks) {
         return Err(NodeRefusal::ShardWentBack {}.into());
     }
-    Ok(Check::ok("shard", "doctor-shard-ok").number("shard", shard))
+    Ok(Check::passed("shard", "doctor-shard-ok").with_number("shard", shard))
 }
 
 /// Whether a shard is marked as having gone back in time, or is behind this home's mark for it.
 fn has_gone_back(row: &ShardRow, marks: &[i64]) -> bool {
     match row.state {
-        State::WentBack | State::Restoring => true,
-        State::Ready => row.position < marks[usize::from(row.shard)],
-        State::Filling => false,
+        ShardState::WentBack | ShardState::Restoring => true,
+        ShardState::Ready => row.position < marks[usize::from(row.shard)],
+        ShardState::Filling => false,
     }
 }
 
@@ -112,21 +115,24 @@ fn report_shards(id: &'static str, rows: &[ShardRow]) -> Option<Check> {
     }
     let numbers = rows.iter().map(|row| row.shard).join(", ");
     Some(
-        Check::bad("shards", id)
-            .text("shards", numbers)
-            .number("count", rows.len() as u64),
+        Check::problem("shards", id)
+            .with_text("shards", numbers)
+            .with_number("count", rows.len() as u64),
     )
 }
 
 /// Those of the shards that have no writer, or one that commits nothing for a lease's time.
-fn unserved(database: &Database, mut suspects: Vec<ShardRow>) -> Result<Vec<ShardRow>, Failure> {
+fn find_unserved(
+    database: &Database,
+    mut suspects: Vec<ShardRow>,
+) -> Result<Vec<ShardRow>, Failure> {
     let began = Instant::now();
-    let pace = Pace::default();
-    let has_writer = |row: &ShardRow| row.state == State::Ready && row.writer.is_some();
+    let pace = LeaseTiming::default();
+    let has_writer = |row: &ShardRow| row.state == ShardState::Ready && row.writer.is_some();
 
     while suspects.iter().any(has_writer) && began.elapsed() < pace.lease {
         thread::sleep(pace.heartbeat / 4);
-        let current = database.shards()?;
+        let current = database.load_shards()?;
         let has_moved = |row: &ShardRow| {
             current
                 .iter()
@@ -137,25 +143,25 @@ fn unserved(database: &Database, mut suspects: Vec<ShardRow>) -> Result<Vec<Shar
     Ok(suspects)
 }
 
-fn replicas(replicas: Replicas) -> Check {
+fn check_replicas(replicas: Replicas) -> Check {
     const NAME: &str = "replicas";
     let Replicas {
         following,
         synchronous,
-        is_waited_for,
-        is_synced,
+        has_synchronous_standbys: is_waited_for,
+        is_fsync_on: is_synced,
     } = replicas;
     let check = match (following, synchronous) {
-        _ if !is_synced => Check::bad(NAME, "doctor-replicas-no-fsync"),
-        (0, _) if is_waited_for => Check::bad(NAME, "doctor-replicas-missing"),
+        _ if !is_synced => Check::problem(NAME, "doctor-replicas-no-fsync"),
+        (0, _) if is_waited_for => Check::problem(NAME, "doctor-replicas-missing"),
         // The owner may have chosen this, or a managed service may copy the disk. So it is reported
         // but passes.
-        (0, _) => Check::ok(NAME, "doctor-replicas-none"),
-        (_, Some(1..)) => Check::ok(NAME, "doctor-replicas-ok"),
-        (_, None) if is_waited_for => Check::ok(NAME, "doctor-replicas-unknown"),
-        _ => Check::bad(NAME, "doctor-replicas-behind"),
+        (0, _) => Check::passed(NAME, "doctor-replicas-none"),
+        (_, Some(1..)) => Check::passed(NAME, "doctor-replicas-ok"),
+        (_, None) if is_waited_for => Check::passed(NAME, "doctor-replicas-unknown"),
+        _ => Check::problem(NAME, "doctor-replicas-behind"),
     };
-    check.number("count", following.unsigned_abs())
+    check.with_number("count", following.unsigned_abs())
 }
 
 #[cfg(test)]
@@ -173,11 +179,11 @@ mod tests {
             (0, Some(0), true, true, false, "doctor-replicas-missing"),
             (0, Some(0), false, true, true, "doctor-replicas-none"),
         ] {
-            let check = replicas(Replicas {
+            let check = check_replicas(Replicas {
                 following,
                 synchronous,
-                is_waited_for,
-                is_synced,
+                has_synchronous_standbys: is_waited_for,
+                is_fsync_on: is_synced,
             });
             assert_eq!((check.ok, check.id), (ok, id));
         }

@@ -26,7 +26,7 @@ use tracing_subscriber::{
     layer::Context,
 };
 
-use super::OURS;
+use super::OWN_CRATE_PREFIX;
 
 /// Writes what libraries report through `tracing` or `log`.
 pub(super) struct LibraryLog<W> {
@@ -50,7 +50,7 @@ impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> LibraryLog<W> {
         self.with_filter(
             Targets::new()
                 .with_default(level)
-                .with_target(OURS, LevelFilter::OFF),
+                .with_target(OWN_CRATE_PREFIX, LevelFilter::OFF),
         )
     }
 
@@ -75,7 +75,7 @@ impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> LibraryLog<W> {
     ) {
         let module = module.unwrap_or("library");
         let line = line.unwrap_or_default();
-        let times = self.count(module, line);
+        let times = self.increment(module, line);
         if !times.is_power_of_two() {
             return;
         }
@@ -88,7 +88,7 @@ impl<W: for<'a> MakeWriter<'a> + Send + Sync + 'static> LibraryLog<W> {
         let _ = self.writer.make_writer().write_all(entry.as_bytes());
     }
 
-    fn count(&self, module: &'static str, line: u32) -> u64 {
+    fn increment(&self, module: &'static str, line: u32) -> u64 {
         let mut counts = self.counts.lock().unwrap_or_else(PoisonError::into_inner);
         let times = counts.entry((module, line)).or_default();
         *times += 1;

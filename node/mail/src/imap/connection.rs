@@ -7,10 +7,10 @@ use tokio::{
     time::timeout,
 };
 
-use super::value::{after, number};
+use super::value::{parse_number, strip_prefix_ignore_case};
 use crate::{
     Error,
-    limits::{COMMAND_MAX_BYTES, COMMAND_WITHIN, RESPONSE_MAX_BYTES, SILENCE_MAX},
+    limits::{COMMAND_MAX_BYTES, COMMAND_TIMEOUT, RESPONSE_MAX_BYTES, SILENCE_MAX},
 };
 
 /// The end of a line that is long enough to announce a literal, as in `{4294967295}` with its CRLF.
@@ -22,10 +22,10 @@ pub struct Connection<S> {
     tag: u32,
     command_max_bytes: usize,
     /// What the current command may still read.
-    left_bytes: usize,
+    remaining_bytes: usize,
     has_skipped: bool,
     /// A command broke off or was cancelled, so the next bytes could be the middle of a mail.
-    is_spent: bool,
+    is_poisoned: bool,
     /// The server offers the command `ID`, and has not had it.
     pub may_identify: bool,
 }
@@ -36,9 +36,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
             stream: BufReader::with_capacity(64 << 10, stream),
             tag: 0,
             command_max_bytes: RESPONSE_MAX_BYTES,
-            left_bytes: RESPONSE_MAX_BYTES,
+            remaining_bytes: RESPONSE_MAX_BYTES,
             has_skipped: false,
-            is_spent: false,
+            is_poisoned: false,
             may_identify: false,
         }
     }
@@ -53,18 +53,20 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         self.has_skipped
     }
 
-    pub async fn greeting(&mut self) -> Result<(), Error> {
-        match self.response(RESPONSE_MAX_BYTES).await? {
-            Some(line) if after(&line, "* OK").is_some() => Ok(()),
-            Some(line) if after(&line, "* BYE").is_some() => Err(Error::Unreachable),
+    pub async fn read_greeting(&mut self) -> Result<(), Error> {
+        match self.read_response(RESPONSE_MAX_BYTES).await? {
+            Some(line) if strip_prefix_ignore_case(&line, "* OK").is_some() => Ok(()),
+            Some(line) if strip_prefix_ignore_case(&line, "* BYE").is_some() => {
+                Err(Error::Unreachable)
+            }
             _ => Err(Error::Misbehaved),
         }
     }
 
     /// Returns the stream, ready for the handshake.
     pub async fn start_tls(mut self) -> Result<S, Error> {
-        self.greeting().await?;
-        match self.ask("STARTTLS", RESPONSE_MAX_BYTES, |_| {}).await {
+        self.read_greeting().await?;
+        match self.execute("STARTTLS", RESPONSE_MAX_BYTES, |_| {}).await {
             // What is still buffered came in the clear, and is dropped.
             Ok(()) => Ok(self.stream.into_inner()),
             Err(Error::Rejected(_)) => Err(Error::NoTls),
@@ -74,23 +76,27 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
 
     /// Runs a command, and passes each untagged response of up to `max_bytes` to `on_response`,
     /// without its `* `.
-    pub async fn ask(
+    pub async fn execute(
         &mut self,
         command: &str,
         max_bytes: usize,
         on_response: impl FnMut(&[u8]),
     ) -> Result<(), Error> {
         timeout(
-            COMMAND_WITHIN,
+            COMMAND_TIMEOUT,
             self.run(command, None, max_bytes, on_response),
         )
         .await?
     }
 
     /// Runs a command whose last argument is sent once the server asks for it.
-    pub async fn hand_over(&mut self, command: &str, argument: &[u8]) -> Result<(), Error> {
+    pub async fn execute_with_continuation(
+        &mut self,
+        command: &str,
+        argument: &[u8],
+    ) -> Result<(), Error> {
         let running = self.run(command, Some(argument), RESPONSE_MAX_BYTES, |_| {});
-        timeout(COMMAND_WITHIN, running).await?
+        timeout(COMMAND_TIMEOUT, running).await?
     }
 
     async fn run(
@@ -104,25 +110,25 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         if command.contains(['\r', '\n', '\0']) {
             return Err(Error::rejected(b"bad name"));
         }
-        if std::mem::replace(&mut self.is_spent, true) {
+        if std::mem::replace(&mut self.is_poisoned, true) {
             return Err(Error::Unreachable);
         }
 
         self.tag = self.tag.wrapping_add(1);
-        self.left_bytes = self.command_max_bytes;
+        self.remaining_bytes = self.command_max_bytes;
         self.has_skipped = false;
         let tag = format!("a{} ", self.tag);
         self.write(format!("{tag}{command}\r\n").as_bytes()).await?;
 
         loop {
-            let Some(line) = self.response(max_bytes).await? else {
+            let Some(line) = self.read_response(max_bytes).await? else {
                 self.has_skipped = true;
                 continue;
             };
-            if let Some(untagged) = after(&line, "* ") {
+            if let Some(untagged) = strip_prefix_ignore_case(&line, "* ") {
                 on_response(untagged);
-            } else if let Some(status) = after(&line, &tag) {
-                self.is_spent = false;
+            } else if let Some(status) = strip_prefix_ignore_case(&line, &tag) {
+                self.is_poisoned = false;
                 return parse_completion(status);
             } else if line.starts_with(b"+") {
                 let argument = argument.take().ok_or(Error::Misbehaved)?;
@@ -141,7 +147,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
 
     /// Reads one response with its literals, without the last line ending. `None` if it was longer
     /// than `max_bytes`.
-    async fn response(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
+    async fn read_response(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
         // It becomes `None` when it is too long. The rest is then read and dropped.
         let mut response = Some(Vec::new());
         let mut line_tail = Vec::new();
@@ -153,8 +159,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
             if count == 0 {
                 return Err(Error::Unreachable);
             }
-            self.left_bytes = self
-                .left_bytes
+            self.remaining_bytes = self
+                .remaining_bytes
                 .checked_sub(count)
                 .ok_or(Error::Misbehaved)?;
 
@@ -171,8 +177,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
             self.stream.consume(count);
 
             if line_tail.ends_with(b"\n") {
-                match literal(&line_tail) {
-                    Some(length) if length <= self.left_bytes => literal_remaining = length,
+                match announced_literal_length(&line_tail) {
+                    Some(length) if length <= self.remaining_bytes => literal_remaining = length,
                     Some(_) => return Err(Error::Misbehaved),
                     None => break,
                 }
@@ -200,7 +206,7 @@ fn next_chunk(arrived: &[u8], literal_remaining: usize) -> &[u8] {
 
 /// Reads what follows the tag in a command's last response, such as `OK done` or `NO reason`.
 fn parse_completion(status: &[u8]) -> Result<(), Error> {
-    if after(status, "OK").is_some() {
+    if strip_prefix_ignore_case(status, "OK").is_some() {
         return Ok(());
     }
     let reason = status.splitn(2, |byte| *byte == b' ').nth(1);
@@ -208,8 +214,8 @@ fn parse_completion(status: &[u8]) -> Result<(), Error> {
 }
 
 /// The length of the literal that a line announces at its end.
-fn literal(tail: &[u8]) -> Option<usize> {
+fn announced_literal_length(tail: &[u8]) -> Option<usize> {
     let tail = tail.strip_suffix(b"}\r\n")?;
     let brace = tail.iter().rposition(|byte| *byte == b'{')?;
-    Some(number(&tail[brace + 1..])? as usize)
+    Some(parse_number(&tail[brace + 1..])? as usize)
 }

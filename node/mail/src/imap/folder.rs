@@ -62,7 +62,7 @@ const ROLES: [(Role, &str, &str); 7] = [
 impl Role {
     /// The role that a folder of this name usually has.
     #[must_use]
-    pub fn usual_for(name: &str) -> Self {
+    pub fn guess_from_name(name: &str) -> Self {
         let name = decode_name(name).to_lowercase().replace(['-', '_'], " ");
         let name = ["inbox.", "inbox/"]
             .iter()
@@ -79,7 +79,7 @@ impl Role {
 impl Folder {
     /// The name for people.
     #[must_use]
-    pub fn shown(&self) -> String {
+    pub fn display_name(&self) -> String {
         decode_name(&self.name)
     }
 }
@@ -111,17 +111,17 @@ fn decode_shifted(piece: &str) -> Option<String> {
 }
 
 /// The folder of a `LIST` response, if it can hold mail.
-pub fn listed(response: &[u8]) -> Option<Folder> {
-    let values = Value::read_all(response)?;
+pub fn parse_list_response(response: &[u8]) -> Option<Folder> {
+    let values = Value::parse_all(response)?;
     let [keyword, Value::List(attributes), _, name, ..] = &values[..] else {
         return None;
     };
-    let has = |name| attributes.iter().any(|attribute| attribute.is(name));
-    if !keyword.is("LIST") || has("\\Noselect") || has("\\NonExistent") {
+    let has = |name| attributes.iter().any(|attribute| attribute.matches(name));
+    if !keyword.matches("LIST") || has("\\Noselect") || has("\\NonExistent") {
         return None;
     }
 
-    let name = str::from_utf8(name.bytes()?).ok()?;
+    let name = str::from_utf8(name.as_bytes()?).ok()?;
     if name.len() > NAME_MAX_BYTES || name.contains(char::is_control) {
         return None;
     }
@@ -139,13 +139,13 @@ pub fn listed(response: &[u8]) -> Option<Folder> {
 }
 
 /// Guesses from the names each role that no attribute gave, and puts the inbox first.
-pub fn with_roles(mut folders: Vec<Folder>) -> Vec<Folder> {
+pub fn complete_roles(mut folders: Vec<Folder>) -> Vec<Folder> {
     let declared: Vec<Role> = folders.iter().map(|folder| folder.role).collect();
     for folder in folders
         .iter_mut()
         .filter(|folder| folder.role == Role::Other)
     {
-        let guess = Role::usual_for(&folder.name);
+        let guess = Role::guess_from_name(&folder.name);
         if !declared.contains(&guess) {
             folder.role = guess;
         }
@@ -171,15 +171,15 @@ mod tests {
             r#"LIST () "/" inbox"#,
         ];
 
-        let folders = with_roles(
+        let folders = complete_roles(
             lines
                 .iter()
-                .filter_map(|line| listed(line.as_bytes()))
+                .filter_map(|line| parse_list_response(line.as_bytes()))
                 .collect(),
         );
         let found: Vec<_> = folders
             .iter()
-            .map(|folder| format!("{} {:?}", folder.shown(), folder.role))
+            .map(|folder| format!("{} {:?}", folder.display_name(), folder.role))
             .collect();
         assert_eq!(
             found,
@@ -201,10 +201,10 @@ mod tests {
             "Correo_no_deseado",
             "&V4NXPpCuTvY-",
         ] {
-            assert_eq!(Role::usual_for(name), Role::Junk, "{name}");
+            assert_eq!(Role::guess_from_name(name), Role::Junk, "{name}");
         }
         assert_eq!(
-            ["Gel&APY-schte Elemente", "Junk shop"].map(Role::usual_for),
+            ["Gel&APY-schte Elemente", "Junk shop"].map(Role::guess_from_name),
             [Role::Trash, Role::Other]
         );
     }

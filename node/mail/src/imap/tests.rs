@@ -163,7 +163,7 @@ async fn a_mail_with_a_monstrous_structure_comes_without_parts_and_hides_no_othe
         &[fetched(1, ""), fetched(2, ""), "TAG OK".into()].concat(),
     ]);
     imap.0.allow_large_answers();
-    let heads = imap.heads(&[1, 2, 3, 5]).await.unwrap();
+    let heads = imap.fetch_summaries(&[1, 2, 3, 5]).await.unwrap();
     assert_eq!(
         Vec::from_iter(heads.iter().map(|head| (head.uid, head.may_have_files))),
         [(1, true), (2, true), (3, true)]
@@ -186,7 +186,10 @@ async fn a_flood_or_a_false_length_ends_the_connection() {
             Error::Unreachable,
         ),
     ] {
-        assert_eq!(scripted(&[answer]).0.mail(1, 100).await, Err(expected));
+        assert_eq!(
+            scripted(&[answer]).0.fetch_mail(1, 100).await,
+            Err(expected)
+        );
     }
 
     let (mut imap, _) = scripted(&["what?", "* SEARCH 1\r\nTAG OK"]);
@@ -206,7 +209,7 @@ async fn only_what_was_asked_for_comes_back_and_a_name_adds_no_command() {
     ));
     assert_eq!(imap.uids_after(7).await, Ok(Vec::new()));
     assert_eq!(
-        (imap.mail(7, 4).await, imap.mail(8, 9).await),
+        (imap.fetch_mail(7, 4).await, imap.fetch_mail(8, 9).await),
         (Ok(Some(b"1234".to_vec())), Ok(None))
     );
     assert_eq!(

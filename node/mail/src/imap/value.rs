@@ -15,16 +15,16 @@ pub enum Value<'a> {
 
 impl<'a> Value<'a> {
     /// `None` if the response is malformed, nests too deeply, or has too many values.
-    pub fn read_all(response: &'a [u8]) -> Option<Vec<Self>> {
+    pub fn parse_all(response: &'a [u8]) -> Option<Vec<Self>> {
         let mut reader = Reader {
             rest: response,
             values_left: VALUES_MAX,
         };
-        reader.list(0)
+        reader.read_list(0)
     }
 
     /// The bytes of a string or an atom. `NIL` has none.
-    pub fn bytes(&self) -> Option<&[u8]> {
+    pub fn as_bytes(&self) -> Option<&[u8]> {
         match self {
             Self::Atom(atom) => Some(*atom).filter(|atom| !atom.eq_ignore_ascii_case(b"NIL")),
             Self::Text(text) => Some(text),
@@ -32,7 +32,7 @@ impl<'a> Value<'a> {
         }
     }
 
-    pub fn list(&self) -> Option<&[Self]> {
+    pub fn as_list(&self) -> Option<&[Self]> {
         if let Self::List(values) = self {
             Some(values)
         } else {
@@ -41,8 +41,8 @@ impl<'a> Value<'a> {
     }
 
     /// Whether it is this text, in any case.
-    pub fn is(&self, text: &str) -> bool {
-        self.bytes()
+    pub fn matches(&self, text: &str) -> bool {
+        self.as_bytes()
             .is_some_and(|bytes| bytes.eq_ignore_ascii_case(text.as_bytes()))
     }
 }
@@ -54,7 +54,7 @@ struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     /// Reads values up to the closing parenthesis, or at depth 0 up to the end.
-    fn list(&mut self, depth: usize) -> Option<Vec<Value<'a>>> {
+    fn read_list(&mut self, depth: usize) -> Option<Vec<Value<'a>>> {
         let mut values = Vec::new();
         loop {
             self.rest = self.rest.trim_ascii_start();
@@ -70,10 +70,10 @@ impl<'a> Reader<'a> {
                     if depth >= DEPTH_MAX {
                         return None;
                     }
-                    Value::List(self.list(depth + 1)?)
+                    Value::List(self.read_list(depth + 1)?)
                 }
-                Some(b'"') => Value::Text(self.quoted()?.into()),
-                Some(b'{') => Value::Text(self.literal()?.into()),
+                Some(b'"') => Value::Text(self.read_quoted()?.into()),
+                Some(b'{') => Value::Text(self.read_literal()?.into()),
                 Some(_) => Value::Atom(self.take_until(b" ()")?),
             };
             values.push(value);
@@ -89,7 +89,7 @@ impl<'a> Reader<'a> {
         self.take(end.unwrap_or(self.rest.len()))
     }
 
-    fn quoted(&mut self) -> Option<Vec<u8>> {
+    fn read_quoted(&mut self) -> Option<Vec<u8>> {
         let mut text = Vec::new();
         self.take(1)?;
         loop {
@@ -103,21 +103,21 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads `{LENGTH}`, a line ending, and that many bytes.
-    fn literal(&mut self) -> Option<&'a [u8]> {
-        let count = number(&self.take_until(b"}")?[1..])?;
+    fn read_literal(&mut self) -> Option<&'a [u8]> {
+        let count = parse_number(&self.take_until(b"}")?[1..])?;
         self.take(3).filter(|end| *end == b"}\r\n")?;
         self.take(count as usize)
     }
 }
 
 /// The items of a `FETCH` response: each name is followed by its value.
-pub struct Fetched<'a>(Vec<Value<'a>>);
+pub struct FetchResponse<'a>(Vec<Value<'a>>);
 
-impl<'a> Fetched<'a> {
+impl<'a> FetchResponse<'a> {
     /// Returns `None` for any other response.
-    pub fn read(response: &'a [u8]) -> Option<Self> {
-        match <[Value<'a>; 3]>::try_from(Value::read_all(response)?).ok()? {
-            [_, keyword, Value::List(items)] if keyword.is("FETCH") => Some(Self(items)),
+    pub fn parse(response: &'a [u8]) -> Option<Self> {
+        match <[Value<'a>; 3]>::try_from(Value::parse_all(response)?).ok()? {
+            [_, keyword, Value::List(items)] if keyword.matches("FETCH") => Some(Self(items)),
             _ => None,
         }
     }
@@ -126,35 +126,35 @@ impl<'a> Fetched<'a> {
     pub fn item(&self, prefix: &str) -> Option<&Value<'a>> {
         let (pairs, _) = self.0.as_chunks();
         let [_, value] = pairs.iter().find(|[name, _]| {
-            name.bytes()
-                .is_some_and(|name| after(name, prefix).is_some())
+            name.as_bytes()
+                .is_some_and(|name| strip_prefix_ignore_case(name, prefix).is_some())
         })?;
         Some(value)
     }
 
     pub fn number(&self, name: &str) -> Option<u32> {
-        number(self.item(name)?.bytes()?)
+        parse_number(self.item(name)?.as_bytes()?)
     }
 
     /// The one section of the mail that was asked for.
     pub fn body(&self) -> Option<&[u8]> {
-        self.item("BODY[")?.bytes()
+        self.item("BODY[")?.as_bytes()
     }
 }
 
 /// What follows this prefix, in any case.
-pub fn after<'a>(line: &'a [u8], prefix: &str) -> Option<&'a [u8]> {
+pub fn strip_prefix_ignore_case<'a>(line: &'a [u8], prefix: &str) -> Option<&'a [u8]> {
     let (first, rest) = line.split_at_checked(prefix.len())?;
     first
         .eq_ignore_ascii_case(prefix.as_bytes())
         .then_some(rest)
 }
 
-pub fn number(digits: &[u8]) -> Option<u32> {
+pub fn parse_number(digits: &[u8]) -> Option<u32> {
     str::from_utf8(digits).ok()?.parse().ok()
 }
 
 /// Writes a text as a quoted string.
-pub fn quoted(text: &str) -> String {
+pub fn quote(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }

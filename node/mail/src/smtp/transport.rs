@@ -18,7 +18,7 @@ use tokio::{
 };
 use tokio_rustls::client::TlsStream;
 
-use super::HELLO;
+use super::CLIENT_ID;
 use crate::{Error, Security, Server, limits::RESPONSE_MAX_BYTES, tls};
 
 /// An encrypted connection. It begins with a greeting even after STARTTLS, since lettre waits for
@@ -47,7 +47,7 @@ async fn start_tls(stream: &mut TcpStream) -> Result<(), Error> {
     read_reply(&mut lines, Error::Unreachable).await?;
 
     writing
-        .write_all(format!("EHLO {HELLO}\r\n").as_bytes())
+        .write_all(format!("EHLO {CLIENT_ID}\r\n").as_bytes())
         .await?;
     let offers_tls = read_reply(&mut lines, Error::NoTls).await?;
     if !offers_tls {

@@ -21,10 +21,10 @@ use tokio::{
     time::{interval, sleep},
 };
 
-use super::swarm::{Behaviour, BehaviourEvent, Topics, topic};
+use super::swarm::{Behaviour, BehaviourEvent, Topics, board_topic};
 use crate::{
     catch_up::Request,
-    config::Carried,
+    config::BoardFilter,
     context::Context,
     limits::{GOSSIP_FLOOD, PAGE_PACE},
     quota::Quota,
@@ -35,12 +35,12 @@ const TICK: Duration = Duration::from_millis(250);
 
 /// What the driver knows of a linked market.
 #[derive(Clone)]
-pub(super) struct Seat {
+pub(super) struct LinkedPeer {
     pub(super) peer: PeerId,
     /// Whether that key has answered under this link's address.
     pub(super) is_confirmed: bool,
     /// The link's queue of messages. The peer is no longer admitted once this closes.
-    pub(super) heard: mpsc::Sender<Heard>,
+    pub(super) inbox: mpsc::Sender<GossipMessage>,
     pub(super) signals: Arc<Signals>,
 }
 
@@ -53,8 +53,8 @@ pub(super) struct Signals {
     pub(super) serving: Arc<Semaphore>,
 }
 
-/// A message of gossip, which is forwarded only after [`Command::Judge`] accepts it.
-pub(super) struct Heard {
+/// A message of gossip, which is forwarded only after [`Command::Validate`] accepts it.
+pub(super) struct GossipMessage {
     pub(super) id: MessageId,
     pub(super) from: PeerId,
     pub(super) topic: TopicHash,
@@ -62,16 +62,21 @@ pub(super) struct Heard {
 }
 
 /// The answer to a request, or why there is none.
-pub(super) type Outcome = Result<Vec<u8>, OutboundFailure>;
+pub(super) type RequestOutcome = Result<Vec<u8>, OutboundFailure>;
 
 /// What the other tasks ask of the driver.
 pub(super) enum Command {
     /// Lets a linked market connect.
-    Admit(MarketUrl, Seat),
+    Admit(MarketUrl, LinkedPeer),
     /// Sends a request, and dials first if it must.
-    Ask(PeerId, Vec<Multiaddr>, Request, oneshot::Sender<Outcome>),
+    Request(
+        PeerId,
+        Vec<Multiaddr>,
+        Request,
+        oneshot::Sender<RequestOutcome>,
+    ),
     /// Tells gossipsub whether to forward a message.
-    Judge(MessageId, PeerId, MessageAcceptance),
+    Validate(MessageId, PeerId, MessageAcceptance),
     /// Subscribes to a board, and publishes a notice of our own if one is given.
     Share(String, Option<Vec<u8>>),
     /// Tells every linked market that we have stored something.
@@ -86,10 +91,10 @@ pub(super) struct Driver {
     swarm: Swarm<Behaviour>,
     topics: Topics,
     context: Arc<Context>,
-    seats: HashMap<MarketUrl, Seat>,
-    asked: HashMap<OutboundRequestId, oneshot::Sender<Outcome>>,
+    linked_peers: HashMap<MarketUrl, LinkedPeer>,
+    pending_requests: HashMap<OutboundRequestId, oneshot::Sender<RequestOutcome>>,
     pages: JoinSet<Option<ReadyPage>>,
-    gossiped: Quota,
+    gossip_quota: Quota,
 }
 
 impl Driver {
@@ -99,10 +104,10 @@ impl Driver {
             swarm,
             topics,
             context,
-            seats: HashMap::new(),
-            asked: HashMap::new(),
+            linked_peers: HashMap::new(),
+            pending_requests: HashMap::new(),
             pages: JoinSet::new(),
-            gossiped,
+            gossip_quota: gossiped,
         }
     }
 
@@ -110,24 +115,24 @@ impl Driver {
         let mut ticks = interval(TICK);
         loop {
             tokio::select! {
-                event = self.swarm.select_next_some() => self.handle(event),
-                Some(command) = commands.recv() => self.obey(command),
+                event = self.swarm.select_next_some() => self.handle_swarm_event(event),
+                Some(command) = commands.recv() => self.handle_command(command),
                 Some(page) = self.pages.join_next() => if let Ok(Some((channel, bytes))) = page {
                     // The other market may have hung up.
                     let _ = self.swarm.behaviour_mut().catch_up.send_response(channel, bytes);
                 },
-                _ = ticks.tick() => self.admit(),
+                _ = ticks.tick() => self.update_allowed_peers(),
             }
         }
     }
 
-    fn obey(&mut self, command: Command) {
+    fn handle_command(&mut self, command: Command) {
         match command {
             Command::Admit(url, seat) => {
-                self.seats.insert(url, seat);
-                self.admit();
+                self.linked_peers.insert(url, seat);
+                self.update_allowed_peers();
             }
-            Command::Ask(peer, addresses, request, reply) => {
+            Command::Request(peer, addresses, request, reply) => {
                 // From our listening port, two markets that dial at once would meet as two callers,
                 // and fail. The dial is refused if we are connected, and any other failure reaches
                 // the request.
@@ -139,12 +144,12 @@ impl Driver {
 
                 let catch_up = &mut self.swarm.behaviour_mut().catch_up;
                 let request_id = catch_up.send_request(&peer, request.encode());
-                self.asked.insert(request_id, reply);
+                self.pending_requests.insert(request_id, reply);
             }
-            Command::Judge(id, from, verdict) => self.judge(&id, &from, verdict),
+            Command::Validate(id, from, verdict) => self.report_validation(&id, &from, verdict),
             Command::Share(board, notice) => {
                 let gossip = &mut self.swarm.behaviour_mut().gossip;
-                let topic = topic(&board);
+                let topic = board_topic(&board);
                 // Gossip promises nothing. What it can't send, the others get by catching up.
                 if self.topics.add(topic.hash()) {
                     let _ = gossip.subscribe(&topic);
@@ -165,9 +170,9 @@ impl Driver {
     }
 
     /// Allows the keys of the linked markets, and disconnects all others.
-    fn admit(&mut self) {
-        self.seats.retain(|_, seat| !seat.heard.is_closed());
-        let admitted: HashSet<PeerId> = self.seats.values().map(|seat| seat.peer).collect();
+    fn update_allowed_peers(&mut self) {
+        self.linked_peers.retain(|_, seat| !seat.inbox.is_closed());
+        let admitted: HashSet<PeerId> = self.linked_peers.values().map(|seat| seat.peer).collect();
         let linked = &mut self.swarm.behaviour_mut().linked;
         // `^` gives the peers that are in only one of the two sets.
         for peer in linked.allowed_peers() ^ &admitted {
@@ -179,7 +184,7 @@ impl Driver {
         }
     }
 
-    fn handle(&mut self, event: SwarmEvent<BehaviourEvent>) {
+    fn handle_swarm_event(&mut self, event: SwarmEvent<BehaviourEvent>) {
         match event {
             SwarmEvent::ConnectionEstablished {
                 peer_id, endpoint, ..
@@ -190,7 +195,7 @@ impl Driver {
                     .gossip
                     .add_explicit_peer(&peer_id);
                 if endpoint.is_listener() {
-                    self.wake(peer_id);
+                    self.wake_link(peer_id);
                 }
             }
             SwarmEvent::ConnectionClosed {
@@ -203,50 +208,52 @@ impl Driver {
                     .gossip
                     .remove_explicit_peer(&peer_id);
                 if self
-                    .seat(peer_id)
+                    .find_linked_peer(peer_id)
                     .is_some_and(|(_, seat)| seat.is_confirmed)
                 {
-                    self.wake(peer_id);
+                    self.wake_link(peer_id);
                 }
             }
             SwarmEvent::Behaviour(BehaviourEvent::Gossip(gossipsub::Event::Message {
                 propagation_source,
                 message_id,
                 message,
-            })) => self.hear(Heard {
+            })) => self.receive_gossip(GossipMessage {
                 id: message_id,
                 from: propagation_source,
                 topic: message.topic,
                 bytes: message.data,
             }),
-            SwarmEvent::Behaviour(BehaviourEvent::CatchUp(event)) => self.exchange(event),
+            SwarmEvent::Behaviour(BehaviourEvent::CatchUp(event)) => {
+                self.handle_catch_up_event(event)
+            }
             _ => {}
         }
     }
 
     /// Queues a message for its link's task. One that exceeds the quota or the queue is ignored.
-    fn hear(&mut self, message: Heard) {
+    fn receive_gossip(&mut self, message: GossipMessage) {
         let id = message.id.clone();
         let from = message.from;
         let is_flood = self
-            .gossiped
+            .gossip_quota
             .charge(from, 1, self.context.outside.now())
             .is_err();
 
-        let is_queued = match self.seat(from) {
+        let is_queued = match self.find_linked_peer(from) {
             Some((_, linked)) if is_flood => {
                 linked.signals.flood.notify_one();
                 false
             }
-            Some((_, linked)) => linked.heard.try_send(message).is_ok(),
+            Some((_, linked)) => linked.inbox.try_send(message).is_ok(),
             None => false,
         };
         if !is_queued {
-            self.judge(&id, &from, MessageAcceptance::Ignore);
+            self.report_validation(&id, &from, MessageAcceptance::Ignore);
         }
     }
 
-    fn exchange(&mut self, event: request_response::Event<Vec<u8>, Vec<u8>>) {
+    fn handle_catch_up_event(&mut self, event: request_response::Event<Vec<u8>, Vec<u8>>) {
         let (id, outcome) = match event {
             request_response::Event::Message {
                 peer,
@@ -256,7 +263,7 @@ impl Driver {
                     },
                 ..
             } => {
-                return self.answer(peer, &request, channel);
+                return self.answer_request(peer, &request, channel);
             }
             request_response::Event::Message {
                 message:
@@ -271,16 +278,16 @@ impl Driver {
             } => (request_id, Err(error)),
             _ => return,
         };
-        if let Some(reply) = self.asked.remove(&id) {
+        if let Some(reply) = self.pending_requests.remove(&id) {
             let _ = reply.send(outcome);
         }
     }
 
     /// Answers a linked market's request. Dropping the channel refuses it.
-    fn answer(&mut self, peer: PeerId, request: &[u8], channel: ResponseChannel<Vec<u8>>) {
+    fn answer_request(&mut self, peer: PeerId, request: &[u8], channel: ResponseChannel<Vec<u8>>) {
         match Request::decode(request) {
             Ok(Request::News) => {
-                self.wake(peer);
+                self.wake_link(peer);
                 let _ = self
                     .swarm
                     .behaviour_mut()
@@ -293,7 +300,7 @@ impl Driver {
                 countries,
                 categories,
             }) => {
-                let Some((asker, linked)) = self.seat(peer) else {
+                let Some((asker, linked)) = self.find_linked_peer(peer) else {
                     return;
                 };
                 let Ok(permit) = Arc::clone(&linked.signals.serving).try_acquire_owned() else {
@@ -302,7 +309,7 @@ impl Driver {
 
                 let asker = asker.clone();
                 let store = self.context.store.clone();
-                let carried = Carried {
+                let carried = BoardFilter {
                     countries,
                     categories,
                 };
@@ -310,7 +317,9 @@ impl Driver {
                     let _permit = permit;
                     sleep(PAGE_PACE).await;
                     let page = store
-                        .look(move |ledger| ledger.page(&after, origin.as_ref(), &carried, &asker))
+                        .read(move |ledger| {
+                            ledger.read_notice_page(&after, origin.as_ref(), &carried, &asker)
+                        })
                         .await;
                     Some((channel, page.ok()?.encode()))
                 });
@@ -319,15 +328,15 @@ impl Driver {
         }
     }
 
-    fn judge(&mut self, id: &MessageId, from: &PeerId, verdict: MessageAcceptance) {
+    fn report_validation(&mut self, id: &MessageId, from: &PeerId, verdict: MessageAcceptance) {
         self.swarm
             .behaviour_mut()
             .gossip
             .report_message_validation_result(id, from, verdict);
     }
 
-    fn wake(&self, peer: PeerId) {
-        self.seats
+    fn wake_link(&self, peer: PeerId) {
+        self.linked_peers
             .values()
             .filter(|linked| linked.peer == peer)
             .for_each(|linked| linked.signals.wake.notify_one());
@@ -335,8 +344,8 @@ impl Driver {
 
     /// Finds the link of a key. If two links name one key, it belongs to the one under whose
     /// address it answers.
-    fn seat(&self, peer: PeerId) -> Option<(&MarketUrl, &Seat)> {
-        self.seats
+    fn find_linked_peer(&self, peer: PeerId) -> Option<(&MarketUrl, &LinkedPeer)> {
+        self.linked_peers
             .iter()
             .filter(|(_, linked)| linked.peer == peer)
             .max_by_key(|(_, linked)| linked.is_confirmed)

@@ -19,26 +19,26 @@ use futures::future::join_all;
 use libp2p::PeerId;
 use tokio::time::timeout;
 
-use super::swarm::peer_of;
+use super::swarm::peer_id_from_key;
 use crate::{
-    context::{Context, Proofs},
+    context::{Context, DomainKeyLookups},
     limits::{KEYS_MAX, LINK_CHECK_WAIT, LINK_CHECKS_A_DAY},
     lookups::{Lookup, Lookups},
-    notice::{Entry, Notice},
-    refusal::{Answer, Refusal},
+    notice::{BoardEntry, Notice},
+    refusal::{Refusal, RequestResult},
 };
 
 /// The hashes of notices that are stored, which spares checking each again for every link that
 /// brings it.
 #[derive(Default)]
-pub(super) struct Seen(Mutex<HashSet<[u8; 32]>>);
+pub(super) struct SeenNotices(Mutex<HashSet<[u8; 32]>>);
 
-impl Seen {
-    pub(super) fn forget(&self) {
+impl SeenNotices {
+    pub(super) fn clear(&self) {
         locked(&self.0).clear();
     }
 
-    fn add(&self, hash: [u8; 32]) {
+    fn insert(&self, hash: [u8; 32]) {
         let mut seen = locked(&self.0);
         if seen.len() >= KEYS_MAX {
             seen.clear();
@@ -58,7 +58,7 @@ pub(super) enum Verdict {
     Invalid,
     /// It may become valid later. `is_all` is set if that applies to every notice of this origin,
     /// so that reading on is useless.
-    PutOff {
+    Deferred {
         origin: MarketUrl,
         is_all: bool,
     },
@@ -69,7 +69,7 @@ struct CheckedNotice {
     /// Its position in its batch.
     index: usize,
     notice: Notice,
-    entry: Entry,
+    entry: BoardEntry,
 }
 
 /// Validates the notices of one link. Each link has its own fetches, so that one can't use up
@@ -77,24 +77,24 @@ struct CheckedNotice {
 pub(super) struct Intake {
     context: Arc<Context>,
     via: MarketUrl,
-    seen: Arc<Seen>,
-    proofs: Proofs,
-    keys: Lookups<MarketUrl, ()>,
+    seen: Arc<SeenNotices>,
+    proofs: DomainKeyLookups,
+    origin_lookups: Lookups<MarketUrl, ()>,
 }
 
 impl Intake {
-    pub(super) fn new(context: Arc<Context>, via: MarketUrl, seen: Arc<Seen>) -> Self {
+    pub(super) fn new(context: Arc<Context>, via: MarketUrl, seen: Arc<SeenNotices>) -> Self {
         Self {
             context,
             via,
             seen,
-            proofs: Proofs::new(LINK_CHECKS_A_DAY),
-            keys: Lookups::new(LINK_CHECKS_A_DAY),
+            proofs: DomainKeyLookups::new(LINK_CHECKS_A_DAY),
+            origin_lookups: Lookups::new(LINK_CHECKS_A_DAY),
         }
     }
 
     /// Returns a verdict for each encoded notice, once the valid ones are durable.
-    pub(super) async fn take(&self, batch: &[&[u8]]) -> Answer<Vec<Verdict>> {
+    pub(super) async fn ingest(&self, batch: &[&[u8]]) -> RequestResult<Vec<Verdict>> {
         let hashes: Vec<[u8; 32]> = batch.iter().map(|bytes| sha256(&[bytes])).collect();
         let mut verdicts = vec![Verdict::Known; batch.len()];
 
@@ -103,7 +103,7 @@ impl Intake {
             if locked(&self.seen.0).contains(&hashes[index]) {
                 continue;
             }
-            match self.check(bytes) {
+            match self.decode_and_check(bytes) {
                 Ok((notice, entry)) => checked.push(CheckedNotice {
                     index,
                     notice,
@@ -113,14 +113,14 @@ impl Intake {
             }
         }
 
-        let authentic = self.of_their_origins(checked, &mut verdicts).await?;
-        let unproven = self.store(authentic, &mut verdicts).await?;
+        let authentic = self.retain_authentic(checked, &mut verdicts).await?;
+        let unproven = self.store_notices(authentic, &mut verdicts).await?;
         self.verify_sellers(&unproven).await;
-        self.store(unproven, &mut verdicts).await?;
+        self.store_notices(unproven, &mut verdicts).await?;
 
         for (hash, verdict) in hashes.iter().zip(&verdicts) {
             if matches!(verdict, Verdict::Stored | Verdict::Known) {
-                self.seen.add(*hash);
+                self.seen.insert(*hash);
             }
         }
         Ok(verdicts)
@@ -131,7 +131,7 @@ impl Intake {
         let fetches: Vec<_> = notices
             .iter()
             .filter_map(|checked| checked.entry.seller.as_ref())
-            .filter_map(|claim| self.context.prove(&self.proofs, claim, ()).ok())
+            .filter_map(|claim| self.context.verify_claim(&self.proofs, claim, ()).ok())
             .collect();
         if !fetches.is_empty() {
             // The task continues after the wait, so that a slow site's proof is there for the next
@@ -141,16 +141,17 @@ impl Intake {
     }
 
     /// Decodes a notice, and checks its signature, its content, and that this market carries it.
-    fn check(&self, bytes: &[u8]) -> Result<(Notice, Entry), Verdict> {
+    fn decode_and_check(&self, bytes: &[u8]) -> Result<(Notice, BoardEntry), Verdict> {
         let notice = Notice::decode(bytes).map_err(|error| match error {
             DecodeError::Newer(_) => Verdict::Dropped,
             _ => Verdict::Invalid,
         })?;
-        let entry = notice.checked().ok_or(Verdict::Invalid)?;
+        let entry = notice.verify().ok_or(Verdict::Invalid)?;
         let config = &self.context.config;
 
         // Only we know what was posted here, so a notice in our name is dropped.
-        let is_wanted = notice.statement.origin != config.url && config.carried.has(&entry.board);
+        let is_wanted =
+            notice.statement.origin != config.url && config.carried.includes(&entry.board);
         if is_wanted {
             Ok((notice, entry))
         } else {
@@ -160,17 +161,19 @@ impl Intake {
 
     /// Returns the notices that are signed with their origins' keys, and sets the verdicts of the
     /// others.
-    async fn of_their_origins(
+    async fn retain_authentic(
         &self,
         mut notices: Vec<CheckedNotice>,
         verdicts: &mut [Verdict],
-    ) -> Answer<Vec<CheckedNotice>> {
+    ) -> RequestResult<Vec<CheckedNotice>> {
         let signer_of = |checked: &CheckedNotice| {
             let statement = &checked.notice.statement;
             (statement.origin.clone(), statement.key)
         };
         let signers: HashSet<_> = notices.iter().map(signer_of).collect();
-        let lookups = signers.iter().map(|(origin, key)| self.doubt(origin, key));
+        let lookups = signers
+            .iter()
+            .map(|(origin, key)| self.check_origin_key(origin, key));
         let outcomes = join_all(lookups).await;
 
         let mut rejected = HashMap::new();
@@ -191,14 +194,18 @@ impl Intake {
     }
 
     /// Returns `None` if this is the origin's key, and otherwise the verdict on what it signed.
-    async fn doubt(&self, origin: &MarketUrl, key: &[u8; 32]) -> Answer<Option<Verdict>> {
+    async fn check_origin_key(
+        &self,
+        origin: &MarketUrl,
+        key: &[u8; 32],
+    ) -> RequestResult<Option<Verdict>> {
         let load_origin = || {
             let origin = origin.clone();
             self.context
                 .store
-                .look(move |ledger| ledger.origin(&origin))
+                .read(move |ledger| ledger.load_origin(&origin))
         };
-        let key = peer_of(key).map(PeerId::to_bytes);
+        let key = peer_id_from_key(key).map(PeerId::to_bytes);
         let mut known = match load_origin().await {
             Err(Refusal::Banned) => return Ok(Some(Verdict::Dropped)),
             known => known?,
@@ -223,14 +230,14 @@ impl Intake {
             return Ok(None);
         }
         // Another key is no proof of a lie, since a market that lost its disk has a new one.
-        Ok(Some(Verdict::PutOff {
+        Ok(Some(Verdict::Deferred {
             origin: origin.clone(),
             is_all: known.key.is_none(),
         }))
     }
 
     /// Starts to ask an origin for its key, or joins a recent lookup.
-    fn start_key_lookup(&self, origin: &MarketUrl, named_by: NamedBy) -> Answer<Lookup<()>> {
+    fn start_key_lookup(&self, origin: &MarketUrl, named_by: NamedBy) -> RequestResult<Lookup<()>> {
         let context = Arc::clone(&self.context);
         let via = self.via.clone();
         let access = MarketAccess {
@@ -238,31 +245,32 @@ impl Intake {
             named_by,
         };
         let fetch = async move {
-            introduce(&context, access, via).await;
+            fetch_origin_key(&context, access, via).await;
         };
 
         let now = self.context.outside.now();
-        self.keys
+        self.origin_lookups
             .start((origin.clone(), origin.host()), (), now, fetch)
     }
 
     /// Stores the notices and sets their verdicts. Returns those that lack only their seller's
     /// proof.
-    async fn store(
+    async fn store_notices(
         &self,
         batch: Vec<CheckedNotice>,
         verdicts: &mut [Verdict],
-    ) -> Answer<Vec<CheckedNotice>> {
+    ) -> RequestResult<Vec<CheckedNotice>> {
         if batch.is_empty() {
             return Ok(batch);
         }
 
         let via = self.via.clone();
-        let storing = self.context.store.change(move |ledger| {
+        let storing = self.context.store.write(move |ledger| {
             let mut outcomes = Vec::new();
             for checked in batch {
-                let outcome = ledger
-                    .attempt(|ledger| ledger.take(&checked.notice, &checked.entry, Some(&via)));
+                let outcome = ledger.with_savepoint(|ledger| {
+                    ledger.store_notice(&checked.notice, &checked.entry, Some(&via))
+                });
                 outcomes.push((outcome, checked));
             }
             Ok(outcomes)
@@ -273,8 +281,8 @@ impl Intake {
             verdicts[checked.index] = match &outcome {
                 Ok(true) => Verdict::Stored,
                 Ok(false) => Verdict::Known,
-                Err(Refusal::Over | Refusal::Banned) => Verdict::Dropped,
-                Err(refusal) => Verdict::PutOff {
+                Err(Refusal::Ended | Refusal::Banned) => Verdict::Dropped,
+                Err(refusal) => Verdict::Deferred {
                     origin: checked.notice.statement.origin.clone(),
                     is_all: *refusal == Refusal::FULL,
                 },
@@ -289,13 +297,13 @@ impl Intake {
 
 /// Asks a market for its key, and stores it. Returns the key, and the address at which the market
 /// listens.
-pub(super) async fn introduce(
+pub(super) async fn fetch_origin_key(
     context: &Context,
     access: MarketAccess,
     via: MarketUrl,
 ) -> Option<(PeerId, String)> {
     let url = access.url.clone();
-    let about = context.outside.about(access).await?;
+    let about = context.outside.fetch_about(access).await?;
     if about.url != url.as_str() {
         return None;
     }
@@ -304,7 +312,7 @@ pub(super) async fn introduce(
 
     let saving = context
         .store
-        .change(move |ledger| ledger.note_origin(&url, &via, &peer.to_bytes()));
+        .write(move |ledger| ledger.store_origin_key(&url, &via, &peer.to_bytes()));
     saving.await.ok()?;
     Some((peer, gossip.address))
 }

@@ -20,13 +20,13 @@ use tokio::{
 };
 
 use super::{
-    driver::{Command, Heard, Seat, Signals},
-    intake::{Intake, Seen, Verdict, introduce},
-    swarm::{multiaddr_of, socket_of, topic},
+    driver::{Command, GossipMessage, LinkedPeer, Signals},
+    intake::{Intake, SeenNotices, Verdict, fetch_origin_key},
+    swarm::{board_topic, parse_tcp_multiaddr, tcp_multiaddr},
 };
 use crate::{
     catch_up::{NoticePage, Request},
-    config::Carried,
+    config::BoardFilter,
     context::Context,
     limits::{
         CATCH_UP_EVERY, CUT_OFF, GOSSIP_WAITING, INVALID_MAX, NOTICE_PACE, NOTICES_A_PAGE,
@@ -43,7 +43,7 @@ const SECOND: Duration = Duration::from_secs(1);
 const ADDRESSES_MAX: usize = 4;
 
 /// Why a link stopped working.
-enum Broken {
+enum LinkError {
     /// The connection stood, and the other market ended it.
     HungUp,
     Failed,
@@ -51,21 +51,21 @@ enum Broken {
     Misbehaved,
 }
 
-impl From<Refusal> for Broken {
+impl From<Refusal> for LinkError {
     fn from(_: Refusal) -> Self {
         Self::Failed
     }
 }
 
 /// The task for one linked market.
-pub(super) struct Link {
+pub(super) struct LinkTask {
     context: Arc<Context>,
     url: MarketUrl,
     driver: mpsc::Sender<Command>,
     intake: Intake,
     signals: Arc<Signals>,
-    inbox_sender: mpsc::Sender<Heard>,
-    inbox: mpsc::Receiver<Heard>,
+    inbox_sender: mpsc::Sender<GossipMessage>,
+    inbox: mpsc::Receiver<GossipMessage>,
     state: Option<LinkState>,
     /// How many invalid notices it has sent since it was last cut off.
     invalid_count: usize,
@@ -77,12 +77,12 @@ struct Endpoint {
     addresses: Vec<Multiaddr>,
 }
 
-impl Link {
+impl LinkTask {
     pub(super) fn new(
         context: Arc<Context>,
         url: MarketUrl,
         driver: mpsc::Sender<Command>,
-        seen: Arc<Seen>,
+        seen: Arc<SeenNotices>,
     ) -> Self {
         let signals = Signals {
             wake: Notify::new(),
@@ -112,20 +112,20 @@ impl Link {
         loop {
             let error = tokio::select! {
                 Err(error) = self.connect_and_sync() => error,
-                () = signals.flood.notified() => Broken::Misbehaved,
+                () = signals.flood.notified() => LinkError::Misbehaved,
             };
             let was_linked = self.state == Some(LinkState::Linked);
 
             // A market that was linked a moment ago and hangs up may only be stopping. The next
             // attempt shows which.
             let state = match error {
-                Broken::HungUp if !was_linked => LinkState::OneSided,
+                LinkError::HungUp if !was_linked => LinkState::OneSided,
                 _ => LinkState::Unreachable,
             };
             self.set_state(state).await;
 
-            if matches!(error, Broken::Misbehaved) {
-                if let Some(times) = cut_off_warnings.count() {
+            if matches!(error, LinkError::Misbehaved) {
+                if let Some(times) = cut_off_warnings.record_occurrence() {
                     tracing::warn!(
                         times,
                         "a linked market floods or lies, and is cut off for ten minutes"
@@ -155,8 +155,8 @@ impl Link {
     }
 
     /// Connects, and then catches up and validates gossip until the link breaks.
-    async fn connect_and_sync(&mut self) -> Result<(), Broken> {
-        let mut endpoint = self.resolve().await.ok_or(Broken::Failed)?;
+    async fn connect_and_sync(&mut self) -> Result<(), LinkError> {
+        let mut endpoint = self.resolve().await.ok_or(LinkError::Failed)?;
         self.admit(self.describe_peer(endpoint.peer)).await?;
 
         let mut resolved_at = Instant::now();
@@ -173,7 +173,7 @@ impl Link {
             if resolved_at.elapsed() >= PROOF_FRESH {
                 endpoint = match self.resolve().await {
                     Some(fresh) if fresh.peer == endpoint.peer => fresh,
-                    _ => return Err(Broken::Failed),
+                    _ => return Err(LinkError::Failed),
                 };
                 resolved_at = Instant::now();
             }
@@ -194,9 +194,9 @@ impl Link {
             url: self.url.clone(),
             named_by: NamedBy::Us { proxy: None },
         };
-        let (peer, address) = introduce(&self.context, access, self.url.clone()).await?;
+        let (peer, address) = fetch_origin_key(&self.context, access, self.url.clone()).await?;
 
-        let socket = socket_of(&address)?;
+        let socket = parse_tcp_multiaddr(&address)?;
         let mut sockets: Vec<_> = if socket.ip().is_unspecified() {
             // It listens on all of its addresses, so its own name leads there.
             lookup_host((self.url.host(), socket.port()))
@@ -208,7 +208,7 @@ impl Link {
         };
 
         // The other market chose these, and must not aim us at this machine or its network.
-        sockets.retain(|socket| is_public(socket.ip()) || self.context.outside.is_here(&self.url));
+        sockets.retain(|socket| is_public(socket.ip()) || self.context.outside.is_local(&self.url));
         if sockets.is_empty() {
             return None;
         }
@@ -216,21 +216,21 @@ impl Link {
         let addresses = sockets
             .into_iter()
             .take(ADDRESSES_MAX)
-            .map(multiaddr_of)
+            .map(tcp_multiaddr)
             .collect();
         Some(Endpoint { peer, addresses })
     }
 
     /// Reads all pages after the link's cursor, and stores the cursor after each.
-    async fn catch_up(&mut self, endpoint: &Endpoint) -> Result<(), Broken> {
+    async fn catch_up(&mut self, endpoint: &Endpoint) -> Result<(), LinkError> {
         let store = self.context.store.clone();
         let url = self.url.clone();
-        let mut after = store.look(move |ledger| ledger.link_cursor(&url)).await?;
+        let mut after = store.read(move |ledger| ledger.link_cursor(&url)).await?;
         loop {
             let (page, verdicts) = self.read_page(endpoint, &after, None).await?;
             let mut deferred_origins = Vec::new();
             for verdict in verdicts {
-                if let Verdict::PutOff { origin, .. } = verdict {
+                if let Verdict::Deferred { origin, .. } = verdict {
                     deferred_origins.push(origin);
                 }
             }
@@ -239,7 +239,9 @@ impl Link {
                 let url = self.url.clone();
                 let next = page.next.clone();
                 store
-                    .change(move |ledger| ledger.advance(&url, &after, &next, &deferred_origins))
+                    .write(move |ledger| {
+                        ledger.advance_cursor(&url, &after, &next, &deferred_origins)
+                    })
                     .await?;
             }
             if !page.more {
@@ -250,10 +252,10 @@ impl Link {
     }
 
     /// Reads one origin's notices again, if a gap is due.
-    async fn fill_due_gap(&mut self, endpoint: &Endpoint) -> Result<(), Broken> {
+    async fn fill_due_gap(&mut self, endpoint: &Endpoint) -> Result<(), LinkError> {
         let store = self.context.store.clone();
         let url = self.url.clone();
-        let due_gap = store.look(move |ledger| ledger.gap_due(&url)).await?;
+        let due_gap = store.read(move |ledger| ledger.next_due_gap(&url)).await?;
         let Some((origin, mut after)) = due_gap else {
             return Ok(());
         };
@@ -266,10 +268,10 @@ impl Link {
                 .await?;
             let has_deferred = verdicts
                 .iter()
-                .any(|verdict| matches!(verdict, Verdict::PutOff { .. }));
+                .any(|verdict| matches!(verdict, Verdict::Deferred { .. }));
             let is_origin_deferred = verdicts
                 .iter()
-                .any(|verdict| matches!(verdict, Verdict::PutOff { is_all: true, .. }));
+                .any(|verdict| matches!(verdict, Verdict::Deferred { is_all: true, .. }));
 
             if has_deferred {
                 remaining_gap.get_or_insert(after);
@@ -282,7 +284,7 @@ impl Link {
 
         let url = self.url.clone();
         store
-            .change(move |ledger| ledger.note_gap(&url, &origin, remaining_gap))
+            .write(move |ledger| ledger.update_gap(&url, &origin, remaining_gap))
             .await?;
         Ok(())
     }
@@ -293,8 +295,8 @@ impl Link {
         endpoint: &Endpoint,
         after: &str,
         origin: Option<MarketUrl>,
-    ) -> Result<(NoticePage, Vec<Verdict>), Broken> {
-        let Carried {
+    ) -> Result<(NoticePage, Vec<Verdict>), LinkError> {
+        let BoardFilter {
             countries,
             categories,
         } = self.context.config.carried.clone();
@@ -306,12 +308,12 @@ impl Link {
             categories,
         };
         let bytes = self.request(endpoint, request).await?;
-        let page = NoticePage::read(&bytes)
+        let page = NoticePage::decode_checked(&bytes)
             .filter(|page| page.market == self.url)
-            .ok_or(Broken::Failed)?;
+            .ok_or(LinkError::Failed)?;
 
         if self.state != Some(LinkState::Linked) {
-            let confirmed = Seat {
+            let confirmed = LinkedPeer {
                 is_confirmed: true,
                 ..self.describe_peer(endpoint.peer)
             };
@@ -326,28 +328,28 @@ impl Link {
     }
 
     /// Sends a request through the driver, and waits for the answer.
-    async fn request(&self, endpoint: &Endpoint, request: Request) -> Result<Vec<u8>, Broken> {
+    async fn request(&self, endpoint: &Endpoint, request: Request) -> Result<Vec<u8>, LinkError> {
         let (reply, outcome) = oneshot::channel();
         let addresses = endpoint.addresses.clone();
-        self.send(Command::Ask(endpoint.peer, addresses, request, reply))
+        self.send(Command::Request(endpoint.peer, addresses, request, reply))
             .await?;
 
         match outcome.await {
             Ok(Ok(bytes)) => Ok(bytes),
             Ok(Err(OutboundFailure::ConnectionClosed | OutboundFailure::Io(_))) => {
-                Err(Broken::HungUp)
+                Err(LinkError::HungUp)
             }
-            Ok(Err(_)) | Err(_) => Err(Broken::Failed),
+            Ok(Err(_)) | Err(_) => Err(LinkError::Failed),
         }
     }
 
     /// Ingests gossip, and lets gossipsub forward what is newly stored. What is deferred comes
     /// again with catching up.
-    async fn validate_gossip(&mut self, batch: Vec<Heard>) -> Result<(), Broken> {
+    async fn validate_gossip(&mut self, batch: Vec<GossipMessage>) -> Result<(), LinkError> {
         let (misrouted, batch): (Vec<_>, Vec<_>) = batch.into_iter().partition(is_in_wrong_topic);
         self.invalid_count += misrouted.len();
         for message in misrouted {
-            self.send(Command::Judge(
+            self.send(Command::Validate(
                 message.id,
                 message.from,
                 MessageAcceptance::Ignore,
@@ -366,23 +368,23 @@ impl Link {
                 Verdict::Stored => MessageAcceptance::Accept,
                 _ => MessageAcceptance::Ignore,
             };
-            self.send(Command::Judge(message.id, message.from, acceptance))
+            self.send(Command::Validate(message.id, message.from, acceptance))
                 .await?;
         }
         Ok(())
     }
 
     /// Validates and stores notices at a limited rate. Too many invalid ones break the link.
-    async fn ingest(&mut self, notices: &[&[u8]]) -> Result<Vec<Verdict>, Broken> {
+    async fn ingest(&mut self, notices: &[&[u8]]) -> Result<Vec<Verdict>, LinkError> {
         let earliest_end = Instant::now() + NOTICE_PACE * notices.len() as u32;
-        let verdicts = self.intake.take(notices).await?;
+        let verdicts = self.intake.ingest(notices).await?;
 
         self.invalid_count += verdicts
             .iter()
             .filter(|verdict| **verdict == Verdict::Invalid)
             .count();
         if self.invalid_count >= INVALID_MAX {
-            return Err(Broken::Misbehaved);
+            return Err(LinkError::Misbehaved);
         }
 
         sleep_until(earliest_end).await;
@@ -390,22 +392,25 @@ impl Link {
     }
 
     /// The driver's entry for this link, with a key that is not confirmed yet.
-    fn describe_peer(&self, peer: PeerId) -> Seat {
-        Seat {
+    fn describe_peer(&self, peer: PeerId) -> LinkedPeer {
+        LinkedPeer {
             peer,
             is_confirmed: false,
-            heard: self.inbox_sender.clone(),
+            inbox: self.inbox_sender.clone(),
             signals: Arc::clone(&self.signals),
         }
     }
 
-    async fn admit(&self, linked_peer: Seat) -> Result<(), Broken> {
+    async fn admit(&self, linked_peer: LinkedPeer) -> Result<(), LinkError> {
         self.send(Command::Admit(self.url.clone(), linked_peer))
             .await
     }
 
-    async fn send(&self, command: Command) -> Result<(), Broken> {
-        self.driver.send(command).await.map_err(|_| Broken::Failed)
+    async fn send(&self, command: Command) -> Result<(), LinkError> {
+        self.driver
+            .send(command)
+            .await
+            .map_err(|_| LinkError::Failed)
     }
 
     /// Stores a changed state, which the operator's commands show.
@@ -420,13 +425,13 @@ impl Link {
         let _ = self
             .context
             .store
-            .change(move |ledger| ledger.note_link(&url, state))
+            .write(move |ledger| ledger.set_link_state(&url, state))
             .await;
     }
 }
 
 /// Whether a notice came in the topic of another board than its own.
-fn is_in_wrong_topic(message: &Heard) -> bool {
+fn is_in_wrong_topic(message: &GossipMessage) -> bool {
     Notice::decode(&message.bytes)
-        .is_ok_and(|notice| topic(&notice.statement.board).hash() != message.topic)
+        .is_ok_and(|notice| board_topic(&notice.statement.board).hash() != message.topic)
 }

@@ -55,11 +55,11 @@ pub(super) struct Behaviour {
     pub(super) linked: allow_block_list::Behaviour<AllowedPeers>,
     limits: connection_limits::Behaviour,
     pub(super) gossip: gossipsub::Behaviour<Topics, TopicFilter>,
-    pub(super) catch_up: request_response::Behaviour<Whole>,
+    pub(super) catch_up: request_response::Behaviour<WholeStreamCodec>,
 }
 
 /// Builds a swarm that admits nobody yet.
-pub(super) fn swarm(
+pub(super) fn build_swarm(
     key: &SigningIdentity,
     topics: Topics,
 ) -> Result<Swarm<Behaviour>, Box<dyn std::error::Error>> {
@@ -72,7 +72,7 @@ pub(super) fn swarm(
     let behaviour = Behaviour {
         linked: allow_block_list::Behaviour::default(),
         limits: connection_limits::Behaviour::new(limits),
-        gossip: gossip(topics)?,
+        gossip: build_gossipsub(topics)?,
         catch_up: request_response::Behaviour::new(
             [(StreamProtocol::new(CATCH_UP), ProtocolSupport::Full)],
             requests,
@@ -97,7 +97,7 @@ pub(super) fn swarm(
 
 /// gossipsub signs nothing, since each notice bears its origin's signature, and forwards only what
 /// we have accepted.
-fn gossip(
+fn build_gossipsub(
     topics: Topics,
 ) -> Result<gossipsub::Behaviour<Topics, TopicFilter>, Box<dyn std::error::Error>> {
     let config = gossipsub::ConfigBuilder::default()
@@ -130,7 +130,7 @@ fn gossip(
 }
 
 /// The gossipsub topic of a board.
-pub(super) fn topic(board: &str) -> IdentTopic {
+pub(super) fn board_topic(board: &str) -> IdentTopic {
     IdentTopic::new(format!("{GOSSIP}/{board}"))
 }
 
@@ -168,9 +168,9 @@ impl DataTransform for Topics {
 /// Reads a stream to its end, up to one byte more than its message may have, which decoding then
 /// refuses.
 #[derive(Clone, Default)]
-pub(super) struct Whole;
+pub(super) struct WholeStreamCodec;
 
-async fn read(io: impl AsyncRead + Unpin, max_bytes: usize) -> io::Result<Vec<u8>> {
+async fn read_limited(io: impl AsyncRead + Unpin, max_bytes: usize) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     io.take(max_bytes as u64 + 1)
         .read_to_end(&mut bytes)
@@ -178,7 +178,7 @@ async fn read(io: impl AsyncRead + Unpin, max_bytes: usize) -> io::Result<Vec<u8
     Ok(bytes)
 }
 
-impl request_response::Codec for Whole {
+impl request_response::Codec for WholeStreamCodec {
     type Protocol = StreamProtocol;
     type Request = Vec<u8>;
     type Response = Vec<u8>;
@@ -188,7 +188,7 @@ impl request_response::Codec for Whole {
         _: &StreamProtocol,
         io: &mut T,
     ) -> io::Result<Vec<u8>> {
-        read(io, Request::MAX_BYTES).await
+        read_limited(io, Request::MAX_BYTES).await
     }
 
     async fn read_response<T: AsyncRead + Unpin + Send>(
@@ -196,7 +196,7 @@ impl request_response::Codec for Whole {
         _: &StreamProtocol,
         io: &mut T,
     ) -> io::Result<Vec<u8>> {
-        read(io, NoticePage::MAX_BYTES).await
+        read_limited(io, NoticePage::MAX_BYTES).await
     }
 
     async fn write_request<T>(
@@ -225,13 +225,13 @@ impl request_response::Codec for Whole {
 }
 
 /// The peer id under which a market with this key is known.
-pub(super) fn peer_of(key: &[u8; 32]) -> Option<PeerId> {
+pub(super) fn peer_id_from_key(key: &[u8; 32]) -> Option<PeerId> {
     let key = ed25519::PublicKey::try_from_bytes(key).ok()?;
     Some(PublicKey::from(key).to_peer_id())
 }
 
 /// Reads `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
-pub(super) fn socket_of(text: &str) -> Option<SocketAddr> {
+pub(super) fn parse_tcp_multiaddr(text: &str) -> Option<SocketAddr> {
     let multiaddr: Multiaddr = text.parse().ok()?;
     let protocols: Vec<Protocol<'_>> = multiaddr.iter().collect();
     match protocols[..] {
@@ -241,6 +241,6 @@ pub(super) fn socket_of(text: &str) -> Option<SocketAddr> {
     }
 }
 
-pub(super) fn multiaddr_of(socket: SocketAddr) -> Multiaddr {
+pub(super) fn tcp_multiaddr(socket: SocketAddr) -> Multiaddr {
     Multiaddr::from(socket.ip()).with(Protocol::Tcp(socket.port()))
 }

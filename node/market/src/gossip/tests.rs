@@ -5,11 +5,11 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use allod_core::market::json::{self, About};
+use allod_core::market::json::{self, MarketInfo};
 use allod_platform::locked;
 use allod_protocol::{
     model::{codec::Coded, time::Timestamp},
-    peer::domain::Found,
+    peer::domain::CheckResult,
     wire::post::Post,
 };
 use futures::StreamExt;
@@ -22,7 +22,7 @@ use tokio::sync::mpsc;
 
 use super::{
     intake::{Intake, Verdict},
-    swarm::{BehaviourEvent, Topics, peer_of, swarm, topic},
+    swarm::{BehaviourEvent, Topics, board_topic, build_swarm, peer_id_from_key},
 };
 use crate::{
     LinkState,
@@ -51,7 +51,7 @@ impl Evil {
         let topics = Topics::default();
         let log = Arc::<Mutex<Vec<Vec<u8>>>>::default();
         let heard = Arc::default();
-        let mut swarm = swarm(&key("evil"), topics.clone()).unwrap();
+        let mut swarm = build_swarm(&key("evil"), topics.clone()).unwrap();
         let (orders, mut ordered) = mpsc::unbounded_channel();
         let peer = locked(&world.markets)[&victim.config.url]
             .gossip
@@ -60,11 +60,11 @@ impl Evil {
             .key
             .parse()
             .unwrap();
-        topics.add(topic(WISHES).hash());
+        topics.add(board_topic(WISHES).hash());
         swarm
             .behaviour_mut()
             .gossip
-            .subscribe(&topic(WISHES))
+            .subscribe(&board_topic(WISHES))
             .unwrap();
         swarm.behaviour_mut().linked.allow_peer(peer);
         swarm
@@ -84,7 +84,7 @@ impl Evil {
             loop {
                 tokio::select! {
                     Some(order) = ordered.recv() => match order {
-                        Some(bytes) => drop(swarm.behaviour_mut().gossip.publish(topic(WISHES), bytes)),
+                        Some(bytes) => drop(swarm.behaviour_mut().gossip.publish(board_topic(WISHES), bytes)),
                         None => _ = swarm.behaviour_mut().catch_up.send_request(&peer, Request::News.encode()),
                     },
                     event = swarm.select_next_some() => match event {
@@ -139,12 +139,14 @@ fn page(log: &[Vec<u8>], request: &[u8]) -> Vec<u8> {
 
 /// Makes a market's routes name the key of its name.
 fn register(world: &World, name: &str, address: &str) {
-    let key = peer_of(key(name).public().as_bytes()).unwrap().to_string();
+    let key = peer_id_from_key(key(name).public().as_bytes())
+        .unwrap()
+        .to_string();
     let gossip = Some(json::Gossip {
         address: address.to_owned(),
         key,
     });
-    let about = About {
+    let about = MarketInfo {
         format: 1,
         url: url(name).to_string(),
         round_s: 1,
@@ -163,7 +165,7 @@ fn notice(origin: &str, signer: &str, board: &str, content: Content) -> Vec<u8> 
         board: board.to_owned(),
         content,
     }
-    .signed(&signer)
+    .sign(&signer)
     .encode()
 }
 
@@ -233,10 +235,10 @@ async fn only_the_first_copy_of_a_notice_counts_as_stored() {
     );
     let bytes = posted("evil", WISHES, &wish(1, &["evil"]));
     assert_eq!(
-        intake.take(&[&bytes, &bytes]).await.unwrap(),
+        intake.ingest(&[&bytes, &bytes]).await.unwrap(),
         [Verdict::Stored, Verdict::Known]
     );
-    assert_eq!(intake.take(&[&bytes]).await.unwrap(), [Verdict::Known]);
+    assert_eq!(intake.ingest(&[&bytes]).await.unwrap(), [Verdict::Known]);
 }
 
 #[tokio::test]
@@ -276,7 +278,7 @@ async fn no_lie_of_a_linked_market_reaches_a_board_or_takes_anything_off_it() {
 
     world.pass(ROUND);
     one.shows(WISHES, &[&honest, &shared]).await;
-    locked(&world.sites).insert("fake.example".to_owned(), Found::NotNamed);
+    locked(&world.sites).insert("fake.example".to_owned(), CheckResult::NotNamed);
     let mut altered = posted("evil", WISHES, &wish(3, &["evil"]));
     *altered.last_mut().unwrap() ^= 1;
     let post = |markets: &[&str]| Content::Post(wish(4, markets));
@@ -433,7 +435,7 @@ async fn a_market_that_names_anothers_key_is_not_linked() {
     let one = world.market("one").await;
     let two = world.market("two").await;
     link(&one, &two).await;
-    let stolen = About {
+    let stolen = MarketInfo {
         url: url("thief").to_string(),
         ..locked(&world.markets)[&url("two")].clone()
     };

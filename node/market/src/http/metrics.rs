@@ -33,7 +33,7 @@ use crate::{
         BACKUPS_SIZE_BYTES, CLIENT_DEADLINE, HEAD_MAX_BYTES, LISTED, SCRAPES_AT_ONCE, SIZE_BYTES,
     },
     refusal::Refusal,
-    store::Stock,
+    store::StorageStats,
 };
 
 /// How long a scrape waits for the database. After that it goes without what is stored.
@@ -50,11 +50,11 @@ pub(super) struct Counters {
 }
 
 impl Counters {
-    pub(super) fn served(&self) {
+    pub(super) fn count_served(&self) {
         self.served.fetch_add(1, Ordering::Relaxed);
     }
 
-    pub(super) fn refused(&self, refusal: &Refusal) {
+    pub(super) fn count_refused(&self, refusal: &Refusal) {
         let counter = if matches!(refusal, Refusal::Fault(_)) {
             &self.failed
         } else {
@@ -73,7 +73,7 @@ impl Counters {
             ("failed", &self.failed),
         ];
         let outcomes = outcomes.map(|(word, counter)| (word, counter.load(Ordering::Relaxed)));
-        metrics.totals(
+        metrics.add_counters(
             "market_requests",
             "Requests by their outcome",
             "outcome",
@@ -88,7 +88,7 @@ impl Counters {
         let mut reached: BTreeMap<_, u64> = names.map(|name| (name, 0)).collect();
         reached.extend(locked(&self.limits_reached).iter());
         let reached: Vec<_> = reached.into_iter().collect();
-        metrics.totals(
+        metrics.add_counters(
             "market_limits_reached",
             "Refusals by the limit that caused them",
             "limit",
@@ -96,7 +96,7 @@ impl Counters {
         );
 
         let cut_short = self.waits_cut_short.load(Ordering::Relaxed);
-        metrics.total(
+        metrics.add_counter(
             "market_waits_cut_short",
             "Reads that could not wait, since the market was crowded",
             cut_short,
@@ -110,7 +110,7 @@ pub(crate) async fn serve(server: Arc<Server>, listener: TcpListener) {
     loop {
         tokio::select! {
             accepted = listener.accept(), if scrapes.len() < SCRAPES_AT_ONCE => match accepted {
-                Ok((stream, _)) => drop(scrapes.spawn(converse(Arc::clone(&server), stream))),
+                Ok((stream, _)) => drop(scrapes.spawn(serve_scrape(Arc::clone(&server), stream))),
                 Err(_) => sleep(ACCEPT_PAUSE).await,
             },
             Some(_) = scrapes.join_next() => {}
@@ -118,9 +118,9 @@ pub(crate) async fn serve(server: Arc<Server>, listener: TcpListener) {
     }
 }
 
-async fn converse(server: Arc<Server>, stream: TcpStream) {
+async fn serve_scrape(server: Arc<Server>, stream: TcpStream) {
     let service = service_fn(|request| {
-        Box::pin(async { Ok::<_, Infallible>(answer(&server, request).await) })
+        Box::pin(async { Ok::<_, Infallible>(handle_request(&server, request).await) })
     });
     let mut builder = http1::Builder::new();
     builder
@@ -136,10 +136,10 @@ async fn converse(server: Arc<Server>, stream: TcpStream) {
     .await;
 }
 
-async fn answer(server: &Server, request: Request<Incoming>) -> Response<Body> {
+async fn handle_request(server: &Server, request: Request<Incoming>) -> Response<Body> {
     let mut response = Response::default();
     if request.method() == Method::GET && request.uri().path() == "/metrics" {
-        *response.body_mut() = measure(server).await.text().into();
+        *response.body_mut() = collect_metrics(server).await.encode().into();
         response
             .headers_mut()
             .insert(header::CONTENT_TYPE, HeaderValue::from_static(CONTENT_TYPE));
@@ -149,12 +149,12 @@ async fn answer(server: &Server, request: Request<Incoming>) -> Response<Body> {
     response
 }
 
-async fn measure(server: &Server) -> Metrics {
-    let loading = server.context.store.look(|ledger| ledger.stock());
+async fn collect_metrics(server: &Server) -> Metrics {
+    let loading = server.context.store.read(|ledger| ledger.storage_stats());
     let stock = timeout(STORE_WAIT, loading).await;
 
     let mut metrics = Metrics::default();
-    metrics.gauge(
+    metrics.add_gauge(
         "market_ready",
         "Whether /ready gives 200",
         u64::from(server.is_ready()),
@@ -164,7 +164,7 @@ async fn measure(server: &Server) -> Metrics {
     let in_use = server
         .pools()
         .map(|pool| (pool.limit().name, pool.in_use()));
-    metrics.gauges(
+    metrics.add_gauges(
         "market_in_use",
         "What all callers hold now of a limit that they share",
         "limit",
@@ -173,8 +173,8 @@ async fn measure(server: &Server) -> Metrics {
 
     let capacity = server
         .pools()
-        .map(|pool| (pool.limit().name, pool.limit().most));
-    metrics.gauges(
+        .map(|pool| (pool.limit().name, pool.limit().max));
+    metrics.add_gauges(
         "market_capacity",
         "The size of each of these limits",
         "limit",
@@ -187,25 +187,25 @@ async fn measure(server: &Server) -> Metrics {
     metrics
 }
 
-fn add_storage_metrics(metrics: &mut Metrics, stock: &Stock) {
-    metrics.gauge(
+fn add_storage_metrics(metrics: &mut Metrics, stock: &StorageStats) {
+    metrics.add_gauge(
         "market_full",
         "Whether the market takes nothing new",
         u64::from(stock.is_full),
     );
-    metrics.gauge("market_boxes", "Open boxes", stock.boxes);
-    metrics.gauge(
+    metrics.add_gauge("market_boxes", "Open boxes", stock.boxes);
+    metrics.add_gauge(
         "market_messages",
         "Stored messages in boxes",
         stock.messages,
     );
-    metrics.gauge("market_backups", "People's backups", stock.backups);
+    metrics.add_gauge("market_backups", "People's backups", stock.backups);
 
     let stored = [
         (SIZE_BYTES, stock.used_bytes),
         (BACKUPS_SIZE_BYTES, stock.backups_bytes),
     ];
-    metrics.gauges(
+    metrics.add_gauges(
         "market_stored_bytes",
         "What is stored or reserved under a size limit",
         "limit",
@@ -216,13 +216,13 @@ fn add_storage_metrics(metrics: &mut Metrics, stock: &Stock) {
         (SIZE_BYTES, stock.size_max_bytes),
         (BACKUPS_SIZE_BYTES, stock.backups_max_bytes),
     ];
-    metrics.gauges(
+    metrics.add_gauges(
         "market_stored_max_bytes",
         "These size limits",
         "limit",
         &limits,
     );
-    metrics.gauge(
+    metrics.add_gauge(
         "market_disk_free_bytes",
         "Free space on the market's disk",
         stock.free_bytes,

@@ -7,15 +7,15 @@ use std::{
 };
 
 use allod_core::market::json::{
-    BACKUP_MAX_BYTES, BOXES_PER_READ_MAX, Backup, BackupVersion, Mail, Opened, Posted, Read,
-    StoredVersion, WAIT_MAX_S, from_hex,
+    BACKUP_MAX_BYTES, BOXES_PER_READ_MAX, Backup, BackupVersion, Opened, Posted, ReadRequest,
+    ReadResponse, StoredVersion, WAIT_MAX_S, from_hex,
 };
 use allod_protocol::{
     model::{
         limits::{OFFER_MAX_BYTES, POST_MAX_BYTES},
         market::{Board, BoxName, BoxSecret},
     },
-    peer::domain::Found,
+    peer::domain::CheckResult,
     wire::{frame::Frame, post::Post},
 };
 use axum::http::{HeaderMap, Method, Request};
@@ -24,12 +24,12 @@ use hyper::body::Incoming;
 use serde_json::json;
 use tokio::time::{Instant, timeout_at};
 
-use super::{Held, Server};
+use super::{MeteredBody, Server};
 use crate::{
     limits::READ_MAX_BYTES,
-    notice::{self, Entry},
-    quota::{Address, Share},
-    refusal::{Answer, Refusal},
+    notice::{self, BoardEntry},
+    quota::{ClientAddress, Share},
+    refusal::{Refusal, RequestResult},
     store::Ledger,
 };
 
@@ -42,16 +42,16 @@ impl Server {
     pub(super) async fn route(
         &self,
         request: Request<Incoming>,
-        from: Address,
+        from: ClientAddress,
         share: Share,
-    ) -> Answer<Held> {
+    ) -> RequestResult<MeteredBody> {
         let (head, body) = request.into_parts();
         let path = head.uri.path().strip_prefix("/v1/").ok_or(NO_ROUTE)?;
         let query = head.uri.query().unwrap_or_default();
         let store = &self.context.store;
-        let owned_box = owned(&head.headers);
-        let require_owner = |name: &str| -> Answer<BoxName> {
-            let name = box_name(name)?;
+        let owned_box = authorized_box(&head.headers);
+        let require_owner = |name: &str| -> RequestResult<BoxName> {
+            let name = parse_box_name(name)?;
             if owned_box != Some(name) {
                 return Err(Refusal::Forbidden);
             }
@@ -59,10 +59,10 @@ impl Server {
         };
 
         match (&head.method, path.split_once('/').unwrap_or((path, ""))) {
-            (&Method::OPTIONS, _) => Ok(Held::default()),
-            (&Method::GET, ("market", "")) => self.json(&self.about, from),
+            (&Method::OPTIONS, _) => Ok(MeteredBody::default()),
+            (&Method::GET, ("market", "")) => self.json_body(&self.about, from),
             (method, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
-                self.backup(method, require_owner(name)?, query, body, from)
+                self.route_backup(method, require_owner(name)?, query, body, from)
                     .await
             }
             (&Method::GET, ("boxes", rest))
@@ -70,138 +70,155 @@ impl Server {
             {
                 let name = require_owner(name)?;
                 let version = self
-                    .look(from, move |ledger| ledger.backup_version(name))
+                    .read_fairly(from, move |ledger| ledger.backup_version(name))
                     .await?;
                 let version = version.to_string();
-                self.json(&StoredVersion { version }, from)
+                self.json_body(&StoredVersion { version }, from)
             }
             (&Method::PUT, ("boxes", name)) => {
                 let name = require_owner(name)?;
                 let created = store
-                    .change(move |ledger| ledger.open_box(name, from))
+                    .write(move |ledger| ledger.open_box(name, from))
                     .await?;
-                self.json(&Opened { created }, from)
+                self.json_body(&Opened { created }, from)
             }
             (&Method::DELETE, ("boxes", name)) => {
                 let name = require_owner(name)?;
-                store.change(move |ledger| ledger.close_box(name)).await?;
-                self.json(&json!({}), from)
+                store.write(move |ledger| ledger.close_box(name)).await?;
+                self.json_body(&json!({}), from)
             }
             (&Method::POST, ("boxes", name)) => {
-                let body = self.receive(body, POST_MAX_BYTES, from).await?;
-                self.post(box_name(name)?, body, from).await
+                let body = self.receive_body(body, POST_MAX_BYTES, from).await?;
+                self.post_to_box(parse_box_name(name)?, body, from).await
             }
             (&Method::POST, ("boards", board)) => {
-                let body = self.receive(body, OFFER_MAX_BYTES, from).await?;
-                self.pin(self.carried(board)?, body.bytes, owned_box, from)
-                    .await
+                let body = self.receive_body(body, OFFER_MAX_BYTES, from).await?;
+                self.post_to_board(
+                    self.parse_carried_board(board)?,
+                    body.bytes,
+                    owned_box,
+                    from,
+                )
+                .await
             }
             (&Method::GET, ("boards", board)) => self.read_board(board, query, from).await,
             (&Method::POST, ("read", "")) => {
                 let (boxes, wait) =
-                    parse_read(&self.receive(body, READ_MAX_BYTES, from).await?.bytes)?;
-                self.read(boxes, wait, from, share).await
+                    parse_read(&self.receive_body(body, READ_MAX_BYTES, from).await?.bytes)?;
+                self.read_boxes(boxes, wait, from, share).await
             }
             _ => Err(NO_ROUTE),
         }
     }
 
     /// Returns the page of a board that follows the query's cursor.
-    async fn read_board(&self, board: &str, query: &str, from: Address) -> Answer<Held> {
-        let after = parameter(query, "after").unwrap_or_default().to_owned();
-        let board = self.carried(board)?;
+    async fn read_board(
+        &self,
+        board: &str,
+        query: &str,
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
+        let after = query_parameter(query, "after")
+            .unwrap_or_default()
+            .to_owned();
+        let board = self.parse_carried_board(board)?;
         let bodies = self.bodies.clone();
-        self.look(from, move |ledger| {
-            let page = ledger.board(&board, &after, from)?;
-            Held::json(&page, &bodies, from)
+        self.read_fairly(from, move |ledger| {
+            let page = ledger.read_board(&board, &after, from)?;
+            MeteredBody::json(&page, &bodies, from)
         })
         .await
     }
 
     /// Fetches, stores or deletes the backup under a name whose secret the caller has shown.
-    async fn backup(
+    async fn route_backup(
         &self,
         method: &Method,
         name: BoxName,
         query: &str,
         body: Incoming,
-        from: Address,
-    ) -> Answer<Held> {
-        let expected = version_in(query, "expected")?;
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
+        let expected = parse_version_parameter(query, "expected")?;
         let store = &self.context.store;
         let bodies = self.backup_bodies.clone();
         match *method {
             Method::GET => {
-                self.look(from, move |ledger| {
-                    let body = BASE64.encode(&ledger.backup(name, from)?);
-                    Held::json(&Backup { body }, &bodies, from)
+                self.read_fairly(from, move |ledger| {
+                    let body = BASE64.encode(&ledger.load_backup(name, from)?);
+                    MeteredBody::json(&Backup { body }, &bodies, from)
                 })
                 .await
             }
             Method::PUT => {
-                let version = version_in(query, "version")?;
-                let body = Self::receive_in(&bodies, body, BACKUP_MAX_BYTES, from).await?;
+                let version = parse_version_parameter(query, "version")?;
+                let body = Self::receive_body_in(&bodies, body, BACKUP_MAX_BYTES, from).await?;
                 store
-                    .change(move |ledger| {
+                    .write(move |ledger| {
                         ledger.put_backup(name, from, expected, version, body.as_ref())
                     })
                     .await?;
-                self.json(&json!({}), from)
+                self.json_body(&json!({}), from)
             }
             Method::DELETE => {
                 store
-                    .change(move |ledger| ledger.delete_backup(name, expected))
+                    .write(move |ledger| ledger.delete_backup(name, expected))
                     .await?;
-                self.json(&json!({}), from)
+                self.json_body(&json!({}), from)
             }
             _ => Err(NO_ROUTE),
         }
     }
 
     /// Delivers a frame, a quote, a choice or a kept message to a box.
-    async fn post(&self, to: BoxName, body: Held, from: Address) -> Answer<Held> {
+    async fn post_to_box(
+        &self,
+        to: BoxName,
+        body: MeteredBody,
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
         let id = Post::id(&body.bytes);
         // The sealed bytes are stored from the body, so their copy is dropped.
-        match notice::read(&body.bytes)? {
+        match notice::parse_post(&body.bytes)? {
             Post::Frame(frame) => {
-                let part = Frame::read(&frame).ok().map(|frame| frame.part);
+                let part = Frame::decode(&frame).ok().map(|frame| frame.part);
                 drop(frame);
-                let Held {
+                let MeteredBody {
                     bytes,
                     shares: _shares,
                 } = body;
                 self.context
                     .store
-                    .look(move |ledger| ledger.post_frame(to, from, part, (id, bytes)))
+                    .read(move |ledger| ledger.post_frame(to, from, part, (id, bytes)))
                     .await?;
             }
             mut post => {
                 if let Post::Kept { sealed, .. } = &mut post {
                     *sealed = Vec::new();
                 }
-                self.proving(from, move |ledger| {
-                    ledger.post(to, from, &post, body.as_ref())
+                self.write_with_proof(from, move |ledger| {
+                    ledger.post_message(to, from, &post, body.as_ref())
                 })
                 .await?;
             }
         }
 
         let id = HEXLOWER.encode(&id);
-        self.json(&Posted { id }, from)
+        self.json_body(&Posted { id }, from)
     }
 
     /// Posts a wish, an offer or a withdrawal. A wish needs `owned_box`, whose secret came with it.
-    async fn pin(
+    async fn post_to_board(
         &self,
         board: Board,
         body: Vec<u8>,
         owned_box: Option<BoxName>,
-        from: Address,
-    ) -> Answer<Held> {
-        let post = notice::read(&body)?;
+        from: ClientAddress,
+    ) -> RequestResult<MeteredBody> {
+        let post = notice::parse_post(&body)?;
         let id = Post::id(&body);
         let now = self.context.outside.now();
-        let entry = Entry::of(&post, id, board, &self.context.config.url)?;
+        let entry = BoardEntry::from_post(&post, id, board, &self.context.config.url)?;
         entry.check_not_ahead(now)?;
         if entry.is_open() && entry.until <= now {
             return Err(Refusal::Malformed("It has expired."));
@@ -217,28 +234,32 @@ impl Server {
             ),
             _ => ledger.post_offer(&entry, &body, from),
         };
-        self.proving(from, work).await?;
+        self.write_with_proof(from, work).await?;
 
         let id = HEXLOWER.encode(&id);
-        self.json(&Posted { id }, from)
+        self.json_body(&Posted { id }, from)
     }
 
     /// Makes a change. If only a seller's proof is missing, it asks the domain and tries once more.
-    async fn proving(
+    async fn write_with_proof(
         &self,
-        from: Address,
-        work: impl Fn(&mut Ledger) -> Answer<()> + Send + Sync + 'static,
-    ) -> Answer<()> {
+        from: ClientAddress,
+        work: impl Fn(&mut Ledger) -> RequestResult<()> + Send + Sync + 'static,
+    ) -> RequestResult<()> {
         let store = &self.context.store;
         let work = Arc::new(work);
         let retry = Arc::clone(&work);
 
-        let claim = match store.change(move |ledger| work(ledger)).await {
+        let claim = match store.write(move |ledger| work(ledger)).await {
             Err(Refusal::Unproven(claim)) => claim,
             outcome => return outcome,
         };
-        match self.context.prove(&self.proofs, &claim, from.site())?.await {
-            Found::Named => store.change(move |ledger| retry(ledger)).await,
+        match self
+            .context
+            .verify_claim(&self.proofs, &claim, from.site())?
+            .await
+        {
+            CheckResult::Named => store.write(move |ledger| retry(ledger)).await,
             _ => Err(Refusal::Unproven(claim)),
         }
     }
@@ -246,18 +267,18 @@ impl Server {
     /// Reads boxes, and waits up to `wait` if they are empty. A read that may wait releases its
     /// `request` share, so waiting ones crowd out no other request. One that finds no capacity to
     /// wait is answered at once.
-    async fn read(
+    async fn read_boxes(
         &self,
         boxes: Arc<[(BoxName, String)]>,
         wait: Duration,
-        from: Address,
+        from: ClientAddress,
         request: Share,
-    ) -> Answer<Held> {
+    ) -> RequestResult<MeteredBody> {
         let deadline = Instant::now() + wait;
         let waiting_shares = if wait.is_zero() {
             None
         } else {
-            self.room_to_wait(boxes.len(), from)
+            self.reserve_waiting(boxes.len(), from)
         };
         let mut watch = None;
         if waiting_shares.is_some() {
@@ -270,9 +291,12 @@ impl Server {
         loop {
             let cursors = Arc::clone(&boxes);
             let bodies = self.bodies.clone();
-            let reading = self.look(from, move |ledger| {
-                let mail = ledger.read(&cursors, from)?;
-                Ok((mail == Mail::default(), Held::json(&mail, &bodies, from)?))
+            let reading = self.read_fairly(from, move |ledger| {
+                let mail = ledger.read_boxes(&cursors, from)?;
+                Ok((
+                    mail == ReadResponse::default(),
+                    MeteredBody::json(&mail, &bodies, from)?,
+                ))
             });
             let (is_empty, answer) = reading.await?;
 
@@ -286,10 +310,10 @@ impl Server {
     }
 
     /// Takes the shares that a waiting read of so many boxes needs.
-    fn room_to_wait(&self, boxes: usize, from: Address) -> Option<[Share; 2]> {
+    fn reserve_waiting(&self, boxes: usize, from: ClientAddress) -> Option<[Share; 2]> {
         let (Ok(read), Ok(watched)) = (
-            self.waiting.take(Some(from), 1),
-            self.watched.take(Some(from), boxes),
+            self.waiting_reads.try_acquire(Some(from), 1),
+            self.watched_boxes.try_acquire(Some(from), boxes),
         ) else {
             self.counters
                 .waits_cut_short
@@ -301,21 +325,21 @@ impl Server {
 
     /// Reads the database, with a few reads of each site at a time. The permit goes with the work,
     /// so that hanging up does not release it early.
-    async fn look<T: Send + 'static>(
+    async fn read_fairly<T: Send + 'static>(
         &self,
-        from: Address,
-        work: impl FnOnce(&mut Ledger) -> Answer<T> + Send + 'static,
-    ) -> Answer<T> {
-        let permit = self.turns.take(from).await?;
+        from: ClientAddress,
+        work: impl FnOnce(&mut Ledger) -> RequestResult<T> + Send + 'static,
+    ) -> RequestResult<T> {
+        let permit = self.read_slots.acquire(from).await?;
         let with_permit = move |ledger: &mut Ledger| {
             let _permit = permit;
             work(ledger)
         };
-        self.context.store.look(with_permit).await
+        self.context.store.read(with_permit).await
     }
 
-    fn carried(&self, board: &str) -> Answer<Board> {
-        let board = Board::parse(board).filter(|board| self.context.config.carried.has(board));
+    fn parse_carried_board(&self, board: &str) -> RequestResult<Board> {
+        let board = Board::parse(board).filter(|board| self.context.config.carried.includes(board));
         board.ok_or(Refusal::NotFound(
             "This market carries no board of this name.",
         ))
@@ -323,12 +347,12 @@ impl Server {
 }
 
 /// The boxes of a read with their cursors, each once, and its wait.
-type Asked = (Arc<[(BoxName, String)]>, Duration);
+type ParsedRead = (Arc<[(BoxName, String)]>, Duration);
 
-fn parse_read(body: &[u8]) -> Answer<Asked> {
+fn parse_read(body: &[u8]) -> RequestResult<ParsedRead> {
     /// Longer than any cursor of ours. A longer one is cut, and stays unknown.
     const CURSOR_MAX_LETTERS: usize = 64;
-    let read: Read = serde_json::from_slice(body)
+    let read: ReadRequest = serde_json::from_slice(body)
         .map_err(|_| Refusal::Malformed("The body is not a read's JSON."))?;
     if read.boxes.len() > BOXES_PER_READ_MAX {
         return Err(Refusal::TooLarge);
@@ -337,7 +361,7 @@ fn parse_read(body: &[u8]) -> Answer<Asked> {
     let mut boxes = Vec::with_capacity(read.boxes.len());
     let mut seen_names = HashSet::new();
     for requested in read.boxes {
-        let name = name_of(&requested.secret)
+        let name = box_name_from_secret(&requested.secret)
             .ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
         if seen_names.insert(name) {
             let after = requested.after.unwrap_or_default();
@@ -350,35 +374,35 @@ fn parse_read(body: &[u8]) -> Answer<Asked> {
     Ok((boxes.into(), wait))
 }
 
-fn parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
+fn query_parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
     query
         .split('&')
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
 /// Parses a backup's version from the query. An earlier program names none.
-fn version_in(query: &str, name: &str) -> Answer<BackupVersion> {
-    let Some(text) = parameter(query, name) else {
+fn parse_version_parameter(query: &str, name: &str) -> RequestResult<BackupVersion> {
+    let Some(text) = query_parameter(query, name) else {
         return Ok(BackupVersion::NONE);
     };
     BackupVersion::parse(text).ok_or(Refusal::Malformed("A version is 32 hexadecimal digits."))
 }
 
 /// The box whose secret the request bears.
-fn owned(headers: &HeaderMap) -> Option<BoxName> {
+fn authorized_box(headers: &HeaderMap) -> Option<BoxName> {
     let authorization = headers.get("authorization")?.to_str().ok()?;
     let (scheme, secret) = authorization.split_once(' ')?;
     if !scheme.eq_ignore_ascii_case("bearer") {
         return None;
     }
-    name_of(secret)
+    box_name_from_secret(secret)
 }
 
-fn name_of(secret: &str) -> Option<BoxName> {
+fn box_name_from_secret(secret: &str) -> Option<BoxName> {
     Some(BoxSecret::from_bytes(from_hex(secret)?).name())
 }
 
-fn box_name(text: &str) -> Answer<BoxName> {
+fn parse_box_name(text: &str) -> RequestResult<BoxName> {
     from_hex(text)
         .map(BoxName)
         .ok_or(Refusal::Malformed("A box's name is 32 hexadecimal digits."))

@@ -8,14 +8,14 @@ use allod_core::market::json::{BACKUP_MAX_BYTES, BackupVersion};
 use allod_protocol::model::market::BoxName;
 use rusqlite::params;
 
-use super::ledger::{Ledger, millis};
+use super::ledger::{Ledger, to_sql_millis};
 use crate::{
     limits::{
         BACKUP_DISK_RESERVE_BYTES, BACKUP_HEADROOM_BYTES, BACKUP_HEADROOM_SHARE, BACKUP_LIFE,
         BACKUPS_SHARE, BACKUPS_SIZE_BYTES,
     },
-    quota::Address,
-    refusal::{Answer, Refusal},
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
 };
 
 /// What a backup weighs beside its bytes: the unused end of its last page, and its entries in the
@@ -27,16 +27,16 @@ impl Ledger {
     pub(crate) fn put_backup(
         &mut self,
         name: BoxName,
-        from: Address,
+        from: ClientAddress,
         expected: BackupVersion,
         version: BackupVersion,
         body: &[u8],
-    ) -> Answer<()> {
+    ) -> RequestResult<()> {
         let now = self.now();
-        let weight = weight_of(body.len());
+        let weight = backup_weight(body.len());
         let sql = "SELECT weight + ifnull(spare, 0) FROM backups LEFT JOIN backup_terms USING (name) \
             WHERE name = ?";
-        let old_reservation = self.number(sql, [name.0])?;
+        let old_reservation = self.query_number(sql, [name.0])?;
         let new_backups = u64::from(old_reservation == 0);
 
         self.check_version(name, expected)?;
@@ -44,7 +44,7 @@ impl Ledger {
         self.daily.backups.check(from, new_backups, now)?;
 
         let headroom = body.len() / BACKUP_HEADROOM_SHARE + BACKUP_HEADROOM_BYTES;
-        let wanted = weight_of((body.len() + headroom).min(BACKUP_MAX_BYTES));
+        let wanted = backup_weight((body.len() + headroom).min(BACKUP_MAX_BYTES));
         let reservation = match self.reserve(from, old_reservation, wanted) {
             Ok(()) => wanted,
             Err(Refusal::Limit(_)) if weight <= old_reservation => old_reservation,
@@ -53,66 +53,74 @@ impl Ledger {
         self.daily.backup_bytes.add_for(from, "in", weight, now);
         self.daily.backups.add(from, new_backups, now);
 
-        let until = millis(now.after(BACKUP_LIFE));
+        let until = to_sql_millis(now.after(BACKUP_LIFE));
         let backup = params![name.0, until, weight.cast_signed(), body];
-        self.run("DELETE FROM backups WHERE name = ?", [name.0])?;
-        self.run("INSERT INTO backups VALUES (?, ?, ?, ?)", backup)?;
+        self.execute("DELETE FROM backups WHERE name = ?", [name.0])?;
+        self.execute("INSERT INTO backups VALUES (?, ?, ?, ?)", backup)?;
 
         let spare = (reservation - weight).cast_signed();
         let terms = params![name.0, version.0.to_be_bytes(), spare];
-        self.run("INSERT INTO backup_terms VALUES (?, ?, ?)", terms)?;
+        self.execute("INSERT INTO backup_terms VALUES (?, ?, ?)", terms)?;
         Ok(())
     }
 
     /// Loads a backup, and counts it against the address's daily bytes.
-    pub(crate) fn backup(&mut self, name: BoxName, from: Address) -> Answer<Vec<u8>> {
+    pub(crate) fn load_backup(
+        &mut self,
+        name: BoxName,
+        from: ClientAddress,
+    ) -> RequestResult<Vec<u8>> {
         let now = self.now();
         let current = "FROM backups WHERE name = ? AND until > ?";
-        let weight = self.number(
+        let weight = self.query_number(
             &format!("SELECT weight {current}"),
-            params![name.0, millis(now)],
+            params![name.0, to_sql_millis(now)],
         )?;
         self.daily
             .backup_bytes
             .charge_for(from, "out", weight, now)?;
 
-        let body = self.value(
+        let body = self.query_value(
             &format!("SELECT body {current}"),
-            params![name.0, millis(now)],
+            params![name.0, to_sql_millis(now)],
         )?;
         body.ok_or(Refusal::NotFound("No backup of this name is kept here."))
     }
 
     /// The version of the stored backup, or [`BackupVersion::NONE`].
-    pub(crate) fn backup_version(&self, name: BoxName) -> Answer<BackupVersion> {
+    pub(crate) fn backup_version(&self, name: BoxName) -> RequestResult<BackupVersion> {
         let sql = "SELECT version FROM backup_terms JOIN backups USING (name) \
             WHERE name = ? AND until > ?";
-        match self.value(sql, params![name.0, millis(self.now())])? {
+        match self.query_value(sql, params![name.0, to_sql_millis(self.now())])? {
             Some(bytes) => Ok(BackupVersion(u128::from_be_bytes(bytes))),
             None => Ok(BackupVersion::NONE),
         }
     }
 
     /// Deletes the backup with the `expected` version. One that is not there counts as deleted.
-    pub(crate) fn delete_backup(&mut self, name: BoxName, expected: BackupVersion) -> Answer<()> {
+    pub(crate) fn delete_backup(
+        &mut self,
+        name: BoxName,
+        expected: BackupVersion,
+    ) -> RequestResult<()> {
         self.check_version(name, expected)?;
-        self.run("DELETE FROM backups WHERE name = ?", [name.0])?;
+        self.execute("DELETE FROM backups WHERE name = ?", [name.0])?;
         Ok(())
     }
 
     /// The weight of all backups.
-    pub(super) fn backups_bytes(&self) -> Answer<u64> {
-        self.number("SELECT weight FROM backup_usage", [])
+    pub(super) fn backups_bytes(&self) -> RequestResult<u64> {
+        self.query_number("SELECT weight FROM backup_usage", [])
     }
 
     /// The weight of all backups, with the space that they reserve for growing.
-    pub(super) fn backups_reserved_bytes(&self) -> Answer<u64> {
-        Ok(self.backups_bytes()? + self.number("SELECT spare FROM backup_spare", [])?)
+    pub(super) fn backups_reserved_bytes(&self) -> RequestResult<u64> {
+        Ok(self.backups_bytes()? + self.query_number("SELECT spare FROM backup_spare", [])?)
     }
 
     /// Refuses unless the stored backup has the `expected` version. One without a version is that
     /// of an earlier program, and anybody with the secret replaces it.
-    fn check_version(&self, name: BoxName, expected: BackupVersion) -> Answer<()> {
+    fn check_version(&self, name: BoxName, expected: BackupVersion) -> RequestResult<()> {
         let stored = self.backup_version(name)?;
         if stored == BackupVersion::NONE || stored == expected {
             Ok(())
@@ -123,7 +131,7 @@ impl Ledger {
 
     /// Lets a backup's reservation grow from `current` to `wanted`. New backups may fill only three
     /// quarters of the capacity.
-    fn reserve(&mut self, from: Address, current: u64, wanted: u64) -> Answer<()> {
+    fn reserve(&mut self, from: ClientAddress, current: u64, wanted: u64) -> RequestResult<()> {
         let growth = wanted.saturating_sub(current);
         if growth == 0 {
             return Ok(());
@@ -145,6 +153,6 @@ impl Ledger {
 }
 
 /// Each page of the database spends four of its 4,096 bytes on the link to the next.
-fn weight_of(body_bytes: usize) -> u64 {
+fn backup_weight(body_bytes: usize) -> u64 {
     (body_bytes + body_bytes / 1_000) as u64 + OVERHEAD_BYTES
 }

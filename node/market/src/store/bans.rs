@@ -2,17 +2,17 @@
 
 use std::fmt;
 
-use allod_protocol::model::market::{IntentId, MarketUrl};
+use allod_protocol::model::market::{MarketUrl, WishId};
 
 use super::ledger::Ledger;
-use crate::refusal::{Answer, Refusal};
+use crate::refusal::{Refusal, RequestResult};
 
 /// Something that a market neither shows nor takes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ban {
     /// The offers and quotes of this domain and of all below it.
     Domain(String),
-    Wish(IntentId),
+    Wish(WishId),
     /// All that was posted at this other market.
     Origin(MarketUrl),
 }
@@ -28,56 +28,57 @@ impl fmt::Display for Ban {
 }
 
 /// The condition that selects the rows of a domain and of all below it.
-const UNDER: &str = "(domain = ?1 OR substr(domain, -length(?1) - 1) = '.' || ?1)";
+const IN_DOMAIN: &str = "(domain = ?1 OR substr(domain, -length(?1) - 1) = '.' || ?1)";
 
 impl Ledger {
     /// Stores a ban, and removes what it covers. Returns how many messages that were.
-    pub(crate) fn ban(&self, ban: &Ban) -> Answer<usize> {
-        self.run("INSERT OR IGNORE INTO bans VALUES (?)", [ban.to_string()])?;
+    pub(crate) fn ban(&self, ban: &Ban) -> RequestResult<usize> {
+        self.execute("INSERT OR IGNORE INTO bans VALUES (?)", [ban.to_string()])?;
         match ban {
             Ban::Domain(domain) => {
-                let offers = self.remove(UNDER, [domain])?;
-                let quotes = self.run(&format!("DELETE FROM messages WHERE {UNDER}"), [domain])?;
+                let offers = self.remove_notices(IN_DOMAIN, [domain])?;
+                let quotes =
+                    self.execute(&format!("DELETE FROM messages WHERE {IN_DOMAIN}"), [domain])?;
                 Ok(offers + quotes)
             }
             Ban::Wish(id) => {
                 self.close_wish(*id.as_bytes())?;
-                self.remove("domain IS NULL AND id = ?", [id.as_bytes()])
+                self.remove_notices("domain IS NULL AND id = ?", [id.as_bytes()])
             }
-            Ban::Origin(url) => self.remove("origin = ?", [url.as_str()]),
+            Ban::Origin(url) => self.remove_notices("origin = ?", [url.as_str()]),
         }
     }
 
     /// Returns whether there was such a ban. The linked markets are read again, since they still
     /// have what it removed.
-    pub(crate) fn lift(&self, ban: &Ban) -> Answer<bool> {
-        let was_banned = self.run("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0;
-        self.run(
+    pub(crate) fn lift_ban(&self, ban: &Ban) -> RequestResult<bool> {
+        let was_banned = self.execute("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0;
+        self.execute(
             "UPDATE links SET cursor = '', state = NULL WHERE ?",
             [was_banned],
         )?;
         Ok(was_banned)
     }
 
-    pub(crate) fn bans(&self) -> Answer<Vec<String>> {
-        self.column("SELECT name FROM bans", [])
+    pub(crate) fn bans(&self) -> RequestResult<Vec<String>> {
+        self.query_column("SELECT name FROM bans", [])
     }
 
     /// The known wishes whose written ids begin with this text.
-    pub(crate) fn wishes_beginning(&self, text: &str) -> Answer<Vec<IntentId>> {
-        let Some(bytes) = IntentId::beginning(text) else {
+    pub(crate) fn find_wishes_by_prefix(&self, text: &str) -> RequestResult<Vec<WishId>> {
+        let Some(bytes) = WishId::parse_prefix(text) else {
             return Ok(Vec::new());
         };
         let sql = "SELECT DISTINCT id FROM notices \
             WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
-        let ids: Vec<[u8; 16]> = self.column(sql, [bytes])?;
-        let ids = ids.into_iter().map(IntentId::from);
+        let ids: Vec<[u8; 16]> = self.query_column(sql, [bytes])?;
+        let ids = ids.into_iter().map(WishId::from);
         Ok(ids.filter(|id| id.long().starts_with(text)).collect())
     }
 
     /// Refuses a domain, a wish or a market, in its written form, if it is banned.
-    pub(crate) fn check_not_banned(&self, name: &str) -> Answer<()> {
-        if self.number("SELECT count(*) FROM bans WHERE name = ?", [name])? == 0 {
+    pub(crate) fn check_not_banned(&self, name: &str) -> RequestResult<()> {
+        if self.query_number("SELECT count(*) FROM bans WHERE name = ?", [name])? == 0 {
             Ok(())
         } else {
             Err(Refusal::Banned)
@@ -85,7 +86,7 @@ impl Ledger {
     }
 
     /// Refuses a domain if it or any domain above it is banned.
-    pub(super) fn check_domain_not_banned(&self, domain: &str) -> Answer<()> {
+    pub(super) fn check_domain_not_banned(&self, domain: &str) -> RequestResult<()> {
         let mut name = domain;
         loop {
             self.check_not_banned(name)?;

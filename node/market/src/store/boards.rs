@@ -10,23 +10,23 @@ use std::cmp::Ordering;
 use allod_core::market::json::{BoardPage, PAGE_MAX};
 use allod_protocol::model::{
     codec::Coded,
-    market::{Board, IntentId, MarketUrl},
+    market::{Board, MarketUrl, WishId},
 };
 use data_encoding::HEXLOWER;
 use rusqlite::{Params, params};
 
 use super::{
-    boxes::item,
-    ledger::{Ledger, millis, registered},
+    boxes::encode_item,
+    ledger::{Ledger, registered_name, to_sql_millis},
 };
 use crate::{
     limits::{
-        GONE_KEPT, NAMES_A_BOARD, OFFERS_A_BOARD, ORIGINS_A_SHARE, VERSIONS_A_NAME,
+        GONE_LISTED_FOR, NAMES_A_BOARD, OFFERS_A_BOARD, ORIGINS_A_SHARE, VERSIONS_A_NAME,
         WEIGHT_MIN_BYTES, weight,
     },
-    notice::{Content, Entry, Notice, Statement},
-    quota::Address,
-    refusal::{Answer, Refusal},
+    notice::{BoardEntry, Content, Notice, Statement},
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
 };
 
 /// A stored notice that competes with a new one for its slot.
@@ -42,21 +42,26 @@ struct Rival {
 
 impl Ledger {
     /// Takes an offer or a withdrawal that was posted here.
-    pub(crate) fn post_offer(&mut self, entry: &Entry, body: &[u8], from: Address) -> Answer<()> {
-        let notice = self.sign(entry.board.to_string(), Content::Post(body.to_vec()));
-        if self.take(&notice, entry, None)? {
+    pub(crate) fn post_offer(
+        &mut self,
+        entry: &BoardEntry,
+        body: &[u8],
+        from: ClientAddress,
+    ) -> RequestResult<()> {
+        let notice = self.sign_notice(entry.board.to_string(), Content::Post(body.to_vec()));
+        if self.store_notice(&notice, entry, None)? {
             self.daily.bytes.charge(from, weight(body), self.now())?;
         }
         Ok(())
     }
 
     /// Stores a notice that a linked market brought, or one of our own. Returns whether it is new.
-    pub(crate) fn take(
+    pub(crate) fn store_notice(
         &mut self,
         notice: &Notice,
-        entry: &Entry,
+        entry: &BoardEntry,
         via: Option<&MarketUrl>,
-    ) -> Answer<bool> {
+    ) -> RequestResult<bool> {
         let board = &notice.statement.board;
         let origin = notice.statement.origin.as_str();
         let now = self.now();
@@ -66,9 +71,9 @@ impl Ledger {
         let rivals = self.load_rivals(board, origin, entry)?;
         let is_outranked = rivals.iter().any(|rival| rival.standing.is_gt());
         // An expired message still ends an earlier one that would outlive it.
-        let is_obsolete = entry.kept_until() <= now && rivals.is_empty();
+        let is_obsolete = entry.retained_until() <= now && rivals.is_empty();
         if is_outranked || is_obsolete {
-            return Err(Refusal::Over);
+            return Err(Refusal::Ended);
         }
 
         let is_duplicate =
@@ -77,22 +82,22 @@ impl Ledger {
             return Ok(false);
         }
 
-        let mut retained_until = millis(entry.kept_until());
+        let mut retained_until = to_sql_millis(entry.retained_until());
         let mut replaces = false;
         for rival in &rivals {
             if rival.standing.is_lt() || rival.is_same_origin {
                 retained_until = retained_until.max(rival.retained_until);
                 replaces = true;
-                self.run("DELETE FROM notices WHERE seq = ?", [rival.seq])?;
+                self.execute("DELETE FROM notices WHERE seq = ?", [rival.seq])?;
             }
         }
 
         // A notice's weight includes the rows that show readers that its predecessors are gone.
         let sql =
             "SELECT count(*) FROM listings WHERE board = ? AND slot = ? AND is_gone AND until > ?";
-        let gone_count = self.number(sql, params![board, entry.slot, millis(now)])?;
+        let gone_count = self.query_number(sql, params![board, entry.slot, to_sql_millis(now)])?;
         if entry.is_open() {
-            VERSIONS_A_NAME.allows(gone_count + 1)?;
+            VERSIONS_A_NAME.check_total(gone_count + 1)?;
         }
         let signed = notice.encode();
         let weight = signed.len() + (1 + gone_count as usize) * WEIGHT_MIN_BYTES;
@@ -102,7 +107,7 @@ impl Ledger {
         let ends_stored_message = !entry.is_open() && replaces;
         let is_own_wish = via.is_none() && entry.seller.is_none();
         if !ends_stored_message && !is_own_wish {
-            self.check_room()?;
+            self.require_free_space()?;
             if let Some(via) = via {
                 self.check_share(via, origin, weight as u64)?;
             }
@@ -120,31 +125,36 @@ impl Ledger {
             via.unwrap_or(&self.url).as_str(),
             entry.id,
             entry.rank,
-            millis(entry.until),
+            to_sql_millis(entry.until),
             retained_until,
             domain,
-            domain.map(registered),
+            domain.map(registered_name),
             seller.map(|claim| claim.key),
             weight as i64,
             signed
         ];
-        self.run(
+        self.execute(
             "INSERT INTO notices VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             row,
         )?;
 
-        self.relist(board, entry.slot)?;
+        self.update_listing(board, entry.slot)?;
         self.news.notify_one();
         Ok(true)
     }
 
     /// Loads the notices in an entry's slot. A seller's messages compete across origins, and a
     /// wish's only within one.
-    fn load_rivals(&self, board: &str, origin: &str, entry: &Entry) -> Answer<Vec<Rival>> {
+    fn load_rivals(
+        &self,
+        board: &str,
+        origin: &str,
+        entry: &BoardEntry,
+    ) -> RequestResult<Vec<Rival>> {
         let sql = "SELECT seq, origin, rank, id, kept_until, signed IS NOT NULL FROM notices \
             WHERE board = ? AND slot = ?";
         let rows: Vec<(i64, String, i64, [u8; 16], i64, bool)> =
-            self.rows(sql, params![board, entry.slot])?;
+            self.query_rows(sql, params![board, entry.slot])?;
 
         let mut rivals = Vec::new();
         for (seq, rival_origin, rank, id, retained_until, has_body) in rows {
@@ -164,10 +174,15 @@ impl Ledger {
 
     /// Reads one page of a board. A cursor holds a position, and the day on which its reader was
     /// last up to date.
-    pub(crate) fn board(&mut self, board: &Board, after: &str, by: Address) -> Answer<BoardPage> {
+    pub(crate) fn read_board(
+        &mut self,
+        board: &Board,
+        after: &str,
+        by: ClientAddress,
+    ) -> RequestResult<BoardPage> {
         self.reads.check(by, 0, self.now())?;
         let cursor = self
-            .positions::<2>(after)?
+            .parse_cursor::<2>(after)?
             .filter(|[_, day]| *day >= self.today() - 1);
         let [mut seq, mut day] = cursor.unwrap_or([0, self.today()]);
 
@@ -182,8 +197,10 @@ impl Ledger {
                 AND slot = listings.slot AND rank % 2 = 0 AND signed IS NOT NULL))
             FROM listings WHERE board = ? AND seq > ? AND until > ? {condition} ORDER BY seq LIMIT {limit}"
         );
-        let listed: Vec<(i64, [u8; 16], Option<Vec<u8>>)> =
-            self.rows(&sql, params![board.to_string(), seq, millis(self.now())])?;
+        let listed: Vec<(i64, [u8; 16], Option<Vec<u8>>)> = self.query_rows(
+            &sql,
+            params![board.to_string(), seq, to_sql_millis(self.now())],
+        )?;
 
         let restarted = cursor.is_none() && !after.is_empty();
         let mut page = BoardPage {
@@ -195,14 +212,14 @@ impl Ledger {
             seq = position;
             let notice = signed.and_then(|signed| Notice::decode(&signed).ok());
             match notice.map(|notice| notice.statement.content) {
-                Some(Content::Post(body)) => page.items.push(item(id, &body)),
+                Some(Content::Post(body)) => page.items.push(encode_item(id, &body)),
                 _ => page.gone.push(HEXLOWER.encode(&id)),
             }
         }
 
         if !page.more {
             // A first page leaves out what is gone, and the next need not bring it.
-            let last = self.number(
+            let last = self.query_number(
                 "SELECT max(seq) FROM listings WHERE board = ?",
                 [board.to_string()],
             )?;
@@ -212,47 +229,51 @@ impl Ledger {
 
         self.count_read(by, page.items.iter(), page.gone.len());
         Ok(BoardPage {
-            next: self.cursor(&[seq, day]),
+            next: self.format_cursor(&[seq, day]),
             ..page
         })
     }
 
     /// Makes a notice with this market as its origin.
-    pub(super) fn sign(&self, board: String, content: Content) -> Notice {
+    pub(super) fn sign_notice(&self, board: String, content: Content) -> Notice {
         Statement {
             origin: self.url.clone(),
             key: self.key.public().to_bytes(),
             board,
             content,
         }
-        .signed(&self.key)
+        .sign(&self.key)
     }
 
     /// Takes the open notices that a condition selects off their boards. Returns how many there
     /// were.
-    pub(super) fn remove(&self, condition: &str, values: impl Params) -> Answer<usize> {
+    pub(super) fn remove_notices(
+        &self,
+        condition: &str,
+        values: impl Params,
+    ) -> RequestResult<usize> {
         let sql = format!(
             "SELECT seq, board, slot FROM notices \
                 WHERE rank % 2 = 0 AND signed IS NOT NULL AND {condition}"
         );
-        let open: Vec<(i64, String, [u8; 16])> = self.rows(&sql, values)?;
+        let open: Vec<(i64, String, [u8; 16])> = self.query_rows(&sql, values)?;
         for (seq, board, slot) in &open {
-            self.run(
+            self.execute(
                 "UPDATE notices SET signed = NULL, weight = ? WHERE seq = ?",
                 [WEIGHT_MIN_BYTES as i64, *seq],
             )?;
-            self.relist(board, *slot)?;
+            self.update_listing(board, *slot)?;
         }
         Ok(open.len())
     }
 
     /// Makes the listing of a slot follow its notices.
-    fn relist(&self, board: &str, slot: [u8; 16]) -> Answer<()> {
+    fn update_listing(&self, board: &str, slot: [u8; 16]) -> RequestResult<()> {
         let sql = "SELECT id, until FROM notices \
             WHERE board = ? AND slot = ? AND rank % 2 = 0 AND signed IS NOT NULL";
-        let open: Option<([u8; 16], i64)> = self.rows(sql, params![board, slot])?.pop();
+        let open: Option<([u8; 16], i64)> = self.query_rows(sql, params![board, slot])?.pop();
         let sql = "SELECT seq, id FROM listings WHERE board = ? AND slot = ? AND NOT is_gone";
-        let listed: Option<(i64, [u8; 16])> = self.rows(sql, params![board, slot])?.pop();
+        let listed: Option<(i64, [u8; 16])> = self.query_rows(sql, params![board, slot])?.pop();
         if open.map(|(id, _)| id) == listed.map(|(_, id)| id) {
             return Ok(());
         }
@@ -261,13 +282,13 @@ impl Ledger {
             let sql =
                 "UPDATE listings SET seq = ?, is_gone = TRUE, until = min(until, ?) WHERE seq = ?";
             let new_seq = self.next_seq()?;
-            let until = millis(self.now().after(GONE_KEPT));
-            self.run(sql, [new_seq, until, old_seq])?;
+            let until = to_sql_millis(self.now().after(GONE_LISTED_FOR));
+            self.execute(sql, [new_seq, until, old_seq])?;
         }
 
         if let Some((id, until)) = open {
             let row = params![self.next_seq()?, board, slot, id, until];
-            self.run(
+            self.execute(
                 "INSERT OR REPLACE INTO listings VALUES (?, ?, ?, ?, FALSE, ?)",
                 row,
             )?;
@@ -275,18 +296,18 @@ impl Ledger {
         Ok(())
     }
 
-    fn check_entry_not_banned(&self, entry: &Entry, origin: &str) -> Answer<()> {
+    fn check_entry_not_banned(&self, entry: &BoardEntry, origin: &str) -> RequestResult<()> {
         self.check_not_banned(origin)?;
         match &entry.seller {
             Some(claim) => self.check_domain_not_banned(&claim.domain),
-            None if entry.is_open() => self.check_not_banned(&IntentId::from(entry.id).long()),
+            None if entry.is_open() => self.check_not_banned(&WishId::from(entry.id).long()),
             None => Ok(()),
         }
     }
 
     /// Checks a seller's limits on a board, and its proof. The proof comes last, so that no site is
     /// asked about a message that would be refused anyway.
-    fn check_seller(&self, entry: &Entry, is_new_name: bool) -> Answer<()> {
+    fn check_seller(&self, entry: &BoardEntry, is_new_name: bool) -> RequestResult<()> {
         let Some(claim) = &entry.seller else {
             return Ok(());
         };
@@ -295,28 +316,28 @@ impl Ledger {
                 count(DISTINCT iif(rank % 2 = 0 AND signed IS NOT NULL AND until > ?, slot, NULL))
             FROM notices WHERE registered = ? AND board = ? AND slot != ?";
         let values = params![
-            millis(self.now()),
-            registered(&claim.domain),
+            to_sql_millis(self.now()),
+            registered_name(&claim.domain),
             entry.board.to_string(),
             entry.slot
         ];
         let (other_names, other_offers): (i64, i64) =
-            self.rows(sql, values)?.pop().unwrap_or_default();
+            self.query_rows(sql, values)?.pop().unwrap_or_default();
 
         if entry.is_open() {
-            OFFERS_A_BOARD.allows(other_offers.cast_unsigned() + 1)?;
+            OFFERS_A_BOARD.check_total(other_offers.cast_unsigned() + 1)?;
         }
         if is_new_name {
-            NAMES_A_BOARD.allows(other_names.cast_unsigned() + 1)?;
+            NAMES_A_BOARD.check_total(other_names.cast_unsigned() + 1)?;
         }
         self.check_proven(claim)
     }
 
     /// Keeps a linked market, an origin, and all other markets together within their shares of the
     /// size.
-    fn check_share(&self, via: &MarketUrl, origin: &str, weight: u64) -> Answer<()> {
+    fn check_share(&self, via: &MarketUrl, origin: &str, weight: u64) -> RequestResult<()> {
         let all_links_max = self.size_max_bytes / 2;
-        let link_count = self.number("SELECT count(*) FROM links", [])?;
+        let link_count = self.query_number("SELECT count(*) FROM links", [])?;
         let link_max = all_links_max / link_count.max(1);
 
         let shares = [
@@ -326,7 +347,7 @@ impl Ledger {
         ];
         for (condition, market, max_bytes) in shares {
             let sql = format!("SELECT sum(weight) FROM usage WHERE {condition} ?");
-            if self.number(&sql, [market])? + weight > max_bytes {
+            if self.query_number(&sql, [market])? + weight > max_bytes {
                 return Err(Refusal::FULL);
             }
         }

@@ -1,6 +1,6 @@
 //! Opens and closes boxes, posts to them and reads them.
 
-use allod_core::market::json::{ANSWER_BODIES_BYTES, BoxPage, Item, Mail};
+use allod_core::market::json::{ANSWER_BODIES_BYTES, BoxPage, Item, ReadResponse};
 use allod_protocol::{
     model::{market::BoxName, time::Timestamp},
     wire::{
@@ -11,15 +11,15 @@ use allod_protocol::{
 use data_encoding::{BASE64, HEXLOWER};
 use rusqlite::params;
 
-use super::ledger::{Ledger, millis, registered};
+use super::ledger::{Ledger, registered_name, to_sql_millis};
 use crate::{
     limits::{
         BOX_BYTES, CHOICE_LIFE, ITEMS_AN_ANSWER, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE,
         QUOTES_A_BOX, QUOTES_A_WISH, SHORT_FRAME_BYTES, SLOTS_A_BOX, weight,
     },
-    notice::claim,
-    quota::Address,
-    refusal::{Answer, Refusal},
+    notice::seller_claim,
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
 };
 
 pub(super) const NO_BOX: Refusal = Refusal::NotFound("No box of this name is open here.");
@@ -52,14 +52,14 @@ struct StoredMessage {
 
 impl Ledger {
     /// Opens a box or renews it. Returns whether it is new, or was in a restored copy.
-    pub(crate) fn open_box(&mut self, name: BoxName, from: Address) -> Answer<bool> {
+    pub(crate) fn open_box(&mut self, name: BoxName, from: ClientAddress) -> RequestResult<bool> {
         if self.touch(name)? {
             return self.acknowledge_restore(name);
         }
 
-        self.check_room()?;
+        self.require_free_space()?;
         self.daily.boxes.charge(from, 1, self.now())?;
-        self.run(
+        self.execute(
             "INSERT OR REPLACE INTO boxes VALUES (?, ?)",
             params![name.0, self.today()],
         )?;
@@ -69,18 +69,18 @@ impl Ledger {
     /// Removes a box with all that it holds, and closes its wish. The box of a listed wish answers
     /// others as before until the round, or anybody could find the second of the closing by posting
     /// to it.
-    pub(crate) fn close_box(&mut self, name: BoxName) -> Answer<()> {
-        self.close_wish_of(name)?;
+    pub(crate) fn close_box(&mut self, name: BoxName) -> RequestResult<()> {
+        self.close_wish_by_box(name)?;
 
         let sql = "SELECT count(*) FROM wishes WHERE box = ? AND state = 'closing'";
-        let awaits_round = self.number(sql, [name.0])? > 0;
+        let awaits_round = self.query_number(sql, [name.0])? > 0;
         if awaits_round {
-            self.run(
+            self.execute(
                 "UPDATE boxes SET read_day = ? WHERE name = ?",
                 params![CLOSING, name.0],
             )?;
         } else {
-            self.run("DELETE FROM boxes WHERE name = ?", [name.0])?;
+            self.execute("DELETE FROM boxes WHERE name = ?", [name.0])?;
         }
 
         self.frames.remove(name);
@@ -92,12 +92,12 @@ impl Ledger {
     pub(crate) fn post_frame(
         &mut self,
         to: BoxName,
-        from: Address,
+        from: ClientAddress,
         part: Option<Part>,
         (id, body): ([u8; 16], Vec<u8>),
-    ) -> Answer<()> {
-        self.check_not_of_a_wish(to)?;
-        self.check_box(to)?;
+    ) -> RequestResult<()> {
+        self.reject_wish_box(to)?;
+        self.require_box(to)?;
 
         let now = self.now();
         let follows = self.last_seq()?;
@@ -122,25 +122,25 @@ impl Ledger {
     }
 
     /// Stores a quote, a choice or a kept message.
-    pub(crate) fn post(
+    pub(crate) fn post_message(
         &mut self,
         to: BoxName,
-        from: Address,
+        from: ClientAddress,
         post: &Post,
         body: &[u8],
-    ) -> Answer<()> {
+    ) -> RequestResult<()> {
         let id = Post::id(body);
         let now = self.now();
         let (kind, slot, until) = match post {
-            Post::Quote(quote) => (MessageKind::Quote, id, self.quoted_until(to, quote)?),
+            Post::Quote(quote) => (MessageKind::Quote, id, self.quote_expiry(to, quote)?),
             Post::Choice(_) => (MessageKind::Choice, id, now.after(CHOICE_LIFE)),
             Post::Kept { slot, .. } => (MessageKind::Kept, *slot, now.after(KEPT_LIFE)),
             _ => return Err(Refusal::Malformed("This message is for a board.")),
         };
         if kind != MessageKind::Quote {
-            self.check_not_of_a_wish(to)?;
+            self.reject_wish_box(to)?;
         }
-        self.check_box(to)?;
+        self.require_box(to)?;
 
         let previous = self.load_slot(to, kind, slot, now)?;
         if let Some(previous) = &previous
@@ -148,18 +148,19 @@ impl Ledger {
         {
             // In the second half of its life a repeat renews a message, and counts, so that nothing
             // stays for free.
-            let is_half_over = previous.until - millis(now) <= millis(until) - previous.until;
+            let is_half_over =
+                previous.until - to_sql_millis(now) <= to_sql_millis(until) - previous.until;
             if is_half_over {
-                self.charge(from, kind, body)?;
-                self.run(
+                self.charge_message(from, kind, body)?;
+                self.execute(
                     "UPDATE messages SET until = ? WHERE seq = ?",
-                    [millis(until), previous.seq],
+                    [to_sql_millis(until), previous.seq],
                 )?;
             }
             return Ok(());
         }
 
-        self.run(
+        self.execute(
             "DELETE FROM messages WHERE box = ? AND kind = ? AND slot = ?",
             params![to.0, kind.to_sql(), slot],
         )?;
@@ -174,7 +175,7 @@ impl Ledger {
             self.check_quote(to, quote)?;
             domain = Some(quote.seller.domain.as_str());
         }
-        self.charge(from, kind, body)?;
+        self.charge_message(from, kind, body)?;
 
         let seq = self.next_seq()?;
         let row = params![
@@ -185,15 +186,15 @@ impl Ledger {
             slot,
             domain,
             weight,
-            millis(until),
+            to_sql_millis(until),
             body
         ];
-        self.run(
+        self.execute(
             "INSERT INTO messages VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
             row,
         )?;
         if kind == MessageKind::Kept {
-            self.note_sender(to, seq, from)?;
+            self.record_sender(to, seq, from)?;
         }
         if opens_slot {
             self.daily.slots.add_for(from, to, 1, now);
@@ -210,11 +211,14 @@ impl Ledger {
         kind: MessageKind,
         slot: [u8; 16],
         now: Timestamp,
-    ) -> Answer<Option<StoredMessage>> {
+    ) -> RequestResult<Option<StoredMessage>> {
         let sql = "SELECT seq, id, until, weight FROM messages \
             WHERE box = ? AND kind = ? AND slot = ? AND until > ?";
         let row: Option<(i64, [u8; 16], i64, i64)> = self
-            .rows(sql, params![name.0, kind.to_sql(), slot, millis(now)])?
+            .query_rows(
+                sql,
+                params![name.0, kind.to_sql(), slot, to_sql_millis(now)],
+            )?
             .pop();
         Ok(row.map(|(seq, id, until, weight)| StoredMessage {
             seq,
@@ -229,17 +233,17 @@ impl Ledger {
     fn find_space(
         &mut self,
         to: BoxName,
-        from: Address,
+        from: ClientAddress,
         kind: MessageKind,
         body: &[u8],
         replaced: Option<&StoredMessage>,
-    ) -> Answer<i64> {
+    ) -> RequestResult<i64> {
         let weight = weight(body) as i64;
         let grace = KEPT_GRACE_BYTES as i64;
         let space = if kind == MessageKind::Kept && replaced.is_none() && weight <= grace {
-            self.make_slot(to, from)
+            self.allocate_slot(to, from)
         } else {
-            self.check_room_in(to, kind, weight)
+            self.check_box_capacity(to, kind, weight)
         };
 
         match (space, replaced) {
@@ -255,12 +259,16 @@ impl Ledger {
 
     /// Reads boxes after their cursors. Strangers can use up an address's allowance by filling one
     /// of its boxes, so each box still gets a few small items beyond it.
-    pub(crate) fn read(&mut self, boxes: &[(BoxName, String)], by: Address) -> Answer<Mail> {
-        let mut mail = Mail::default();
-        let mut budget = Room {
+    pub(crate) fn read_boxes(
+        &mut self,
+        boxes: &[(BoxName, String)],
+        by: ClientAddress,
+    ) -> RequestResult<ReadResponse> {
+        let mut mail = ReadResponse::default();
+        let mut budget = AnswerBudget {
             bytes: ANSWER_BODIES_BYTES,
             items: ITEMS_AN_ANSWER,
-            is_spent: self.reads.check(by, 0, self.now()).is_err(),
+            is_over_allowance: self.reads.check(by, 0, self.now()).is_err(),
         };
 
         let mut open_boxes = Vec::new();
@@ -270,9 +278,9 @@ impl Ledger {
                 continue;
             }
 
-            let [stored_seq, frame_seq] = self.positions(after)?.unwrap_or([0, 0]);
+            let [stored_seq, frame_seq] = self.parse_cursor(after)?.unwrap_or([0, 0]);
             self.frames.acknowledge(*name, frame_seq);
-            self.slots.note_read(*name, stored_seq);
+            self.slots.record_read(*name, stored_seq);
             let unread_weight = self.unread_weight(*name, stored_seq)?;
             open_boxes.push((unread_weight, *name, [stored_seq, frame_seq]));
         }
@@ -280,7 +288,7 @@ impl Ledger {
         // The emptiest boxes come first, or a flood at one would fill every answer.
         open_boxes.sort_by_key(|(unread_weight, ..)| *unread_weight);
         for (unread_weight, name, cursor) in open_boxes {
-            if unread_weight > 0 && budget.is_left() {
+            if unread_weight > 0 && budget.has_capacity() {
                 mail.boxes.extend(self.read_box(name, cursor, &mut budget)?);
             }
         }
@@ -290,13 +298,14 @@ impl Ledger {
     }
 
     /// The weight of a box's frames, and of its stored messages after `stored_seq`.
-    fn unread_weight(&self, name: BoxName, stored_seq: i64) -> Answer<u64> {
-        let frames = self.frames.of(name, self.now());
+    fn unread_weight(&self, name: BoxName, stored_seq: i64) -> RequestResult<u64> {
+        let frames = self.frames.in_box(name, self.now());
         let frames_weight: u64 = frames.map(|frame| weight(&frame.body)).sum();
 
         let sql =
             "SELECT ifnull(sum(weight), 0) FROM messages WHERE box = ? AND seq > ? AND until > ?";
-        let stored_weight = self.number(sql, params![name.0, stored_seq, millis(self.now())])?;
+        let stored_weight =
+            self.query_number(sql, params![name.0, stored_seq, to_sql_millis(self.now())])?;
         Ok(stored_weight + frames_weight)
     }
 
@@ -306,27 +315,27 @@ impl Ledger {
         &mut self,
         name: BoxName,
         cursor: [i64; 2],
-        budget: &mut Room,
-    ) -> Answer<Option<BoxPage>> {
+        budget: &mut AnswerBudget,
+    ) -> RequestResult<Option<BoxPage>> {
         let [mut stored_seq, mut frame_seq] = cursor;
         let now = self.now();
         let sql =
             "SELECT seq, id FROM messages WHERE box = ? AND seq > ? AND until > ? ORDER BY seq";
         let sql = format!("{sql} LIMIT {ITEMS_AN_ANSWER}");
         let stored: Vec<(i64, [u8; 16])> =
-            self.rows(&sql, params![name.0, stored_seq, millis(now)])?;
+            self.query_rows(&sql, params![name.0, stored_seq, to_sql_millis(now)])?;
         let mut stored = stored.into_iter().peekable();
-        let mut frames = self.frames.of(name, now).peekable();
+        let mut frames = self.frames.in_box(name, now).peekable();
 
         let mut items = Vec::new();
-        while budget.is_left() {
+        while budget.has_capacity() {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
             if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
                 frame_seq = frame.seq;
                 // Its sender has paid for the first read. If a frame had to wait, junk could close
                 // a counter.
                 let is_repeated = frame.was_read.replace(true);
-                let needs_spare = is_repeated && budget.is_spent;
+                let needs_spare = is_repeated && budget.is_over_allowance;
                 if needs_spare
                     && self
                         .spare_reads
@@ -337,12 +346,14 @@ impl Ledger {
                 }
 
                 budget.spend(&frame.body);
-                items.push(item(frame.id, &frame.body));
+                items.push(encode_item(frame.id, &frame.body));
             } else if let Some((seq, id)) = stored.next() {
                 let body: Vec<u8> = self
-                    .value("SELECT body FROM messages WHERE seq = ?", [seq])?
+                    .query_value("SELECT body FROM messages WHERE seq = ?", [seq])?
                     .unwrap_or_default();
-                if budget.is_spent && self.spare_reads.charge(name, weight(&body), now).is_err() {
+                if budget.is_over_allowance
+                    && self.spare_reads.charge(name, weight(&body), now).is_err()
+                {
                     // The stored messages wait for the next minute, and frames pass them.
                     stored.by_ref().for_each(drop);
                     continue;
@@ -350,7 +361,7 @@ impl Ledger {
 
                 stored_seq = seq;
                 budget.spend(&body);
-                items.push(item(id, &body));
+                items.push(encode_item(id, &body));
             } else {
                 break;
             }
@@ -362,19 +373,20 @@ impl Ledger {
         Ok(Some(BoxPage {
             name: HEXLOWER.encode(&name.0),
             items,
-            next: self.cursor(&[stored_seq, frame_seq]),
+            next: self.format_cursor(&[stored_seq, frame_seq]),
         }))
     }
 
-    pub(super) fn check_box(&self, name: BoxName) -> Answer<()> {
-        self.value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?
+    pub(super) fn require_box(&self, name: BoxName) -> RequestResult<()> {
+        self.query_value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?
             .map(drop)
             .ok_or(NO_BOX)
     }
 
     /// Refuses the box of a wish, in the same words whether the wish is open or closed.
-    fn check_not_of_a_wish(&self, name: BoxName) -> Answer<()> {
-        let is_free = self.number("SELECT count(*) FROM wishes WHERE box = ?", [name.0])? == 0;
+    fn reject_wish_box(&self, name: BoxName) -> RequestResult<()> {
+        let is_free =
+            self.query_number("SELECT count(*) FROM wishes WHERE box = ?", [name.0])? == 0;
         if is_free {
             Ok(())
         } else {
@@ -383,29 +395,41 @@ impl Ledger {
     }
 
     /// Checks that the market and the box have space for one more message of this kind and weight.
-    fn check_room_in(&self, name: BoxName, kind: MessageKind, weight: i64) -> Answer<()> {
-        self.check_room()?;
+    fn check_box_capacity(
+        &self,
+        name: BoxName,
+        kind: MessageKind,
+        weight: i64,
+    ) -> RequestResult<()> {
+        self.require_free_space()?;
 
         let is_kept = kind == MessageKind::Kept;
         let exempt_bytes = if is_kept { KEPT_GRACE_BYTES as i64 } else { 0 };
         let sql = "SELECT count(*), ifnull(sum(weight) FILTER (WHERE weight > ?), 0) FROM messages
             WHERE box = ? AND kind = ? AND until > ?";
-        let values = params![exempt_bytes, name.0, kind.to_sql(), millis(self.now())];
-        let (count, stored_weight): (i64, i64) = self.rows(sql, values)?.pop().unwrap_or_default();
+        let values = params![
+            exempt_bytes,
+            name.0,
+            kind.to_sql(),
+            to_sql_millis(self.now())
+        ];
+        let (count, stored_weight): (i64, i64) =
+            self.query_rows(sql, values)?.pop().unwrap_or_default();
 
         if is_kept {
-            SLOTS_A_BOX.allows(count.cast_unsigned() + 1)?;
+            SLOTS_A_BOX.check_total(count.cast_unsigned() + 1)?;
         }
         if weight <= exempt_bytes {
             Ok(())
         } else {
-            BOX_BYTES.allows((stored_weight + weight).cast_unsigned())
+            BOX_BYTES.check_total((stored_weight + weight).cast_unsigned())
         }
     }
 
     /// Notes that a box's owner was here today. Returns whether it is open.
-    fn touch(&mut self, name: BoxName) -> Answer<bool> {
-        let day: Option<i64> = self.value("SELECT read_day FROM boxes WHERE name = ?", [name.0])?;
+    fn touch(&mut self, name: BoxName) -> RequestResult<bool> {
+        let day: Option<i64> =
+            self.query_value("SELECT read_day FROM boxes WHERE name = ?", [name.0])?;
         if day.is_some_and(|day| day < self.today()) {
             self.touched.insert(name);
         }
@@ -413,7 +437,12 @@ impl Ledger {
     }
 
     /// Counts a message against its sender's daily limits.
-    fn charge(&mut self, from: Address, kind: MessageKind, body: &[u8]) -> Answer<()> {
+    fn charge_message(
+        &mut self,
+        from: ClientAddress,
+        kind: MessageKind,
+        body: &[u8],
+    ) -> RequestResult<()> {
         if kind == MessageKind::Choice {
             self.daily.choices.charge(from, 1, self.now())?;
         }
@@ -421,36 +450,36 @@ impl Ledger {
     }
 
     /// When a quote expires. It refuses a banned seller, and a wish that is not open.
-    fn quoted_until(&self, to: BoxName, quote: &Quote) -> Answer<Timestamp> {
+    fn quote_expiry(&self, to: BoxName, quote: &Quote) -> RequestResult<Timestamp> {
         self.check_domain_not_banned(&quote.seller.domain)?;
-        Ok(self.open_until(to, &quote.wish)?.after(QUOTE_GRACE))
+        Ok(self.open_wish_expiry(to, &quote.wish)?.after(QUOTE_GRACE))
     }
 
     /// Checks the limits on quotes for one wish, and the seller's proof.
-    fn check_quote(&self, to: BoxName, quote: &Quote) -> Answer<()> {
-        let sellers: Vec<String> = self.column(
+    fn check_quote(&self, to: BoxName, quote: &Quote) -> RequestResult<()> {
+        let sellers: Vec<String> = self.query_column(
             "SELECT domain FROM messages WHERE box = ? AND kind = ?",
             params![to.0, MessageKind::Quote.to_sql()],
         )?;
         let same_seller = sellers
             .iter()
-            .filter(|domain| registered(domain) == registered(&quote.seller.domain));
-        QUOTES_A_WISH.allows(same_seller.count() as u64 + 1)?;
-        QUOTES_A_BOX.allows(sellers.len() as u64 + 1)?;
-        self.check_proven(&claim(&quote.seller))
+            .filter(|domain| registered_name(domain) == registered_name(&quote.seller.domain));
+        QUOTES_A_WISH.check_total(same_seller.count() as u64 + 1)?;
+        QUOTES_A_BOX.check_total(sellers.len() as u64 + 1)?;
+        self.check_proven(&seller_claim(&quote.seller))
     }
 }
 
 /// What an answer can still take.
-struct Room {
+struct AnswerBudget {
     bytes: usize,
     items: usize,
     /// The reader's allowance for this minute is used up.
-    is_spent: bool,
+    is_over_allowance: bool,
 }
 
-impl Room {
-    fn is_left(&self) -> bool {
+impl AnswerBudget {
+    fn has_capacity(&self) -> bool {
         self.bytes > 0 && self.items > 0
     }
 
@@ -461,7 +490,7 @@ impl Room {
 }
 
 /// Encodes a message for an answer's JSON.
-pub(super) fn item(id: [u8; 16], body: &[u8]) -> Item {
+pub(super) fn encode_item(id: [u8; 16], body: &[u8]) -> Item {
     Item {
         id: HEXLOWER.encode(&id),
         body: BASE64.encode(body),

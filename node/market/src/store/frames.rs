@@ -11,14 +11,14 @@ use allod_protocol::model::{market::BoxName, time::Timestamp};
 
 use crate::{
     limits::{BOX_BYTES, FRAME_BYTES, FRAME_LIFE, SENDER_FRAME_BYTES, SENDER_FRAMES, weight},
-    quota::{Address, Pool, Share},
-    refusal::Answer,
+    quota::{ClientAddress, Pool, Share},
+    refusal::RequestResult,
 };
 
 /// The unread frames of all boxes.
 pub(super) struct Frames {
     boxes: HashMap<BoxName, VecDeque<Frame>>,
-    room: Pool,
+    memory: Pool,
     last_seq: i64,
 }
 
@@ -29,7 +29,7 @@ pub(super) struct Frame {
     pub(super) id: [u8; 16],
     pub(super) body: Vec<u8>,
     pub(super) was_read: Cell<bool>,
-    from: Address,
+    from: ClientAddress,
     until: Timestamp,
     _share: Share,
 }
@@ -38,7 +38,7 @@ impl Default for Frames {
     fn default() -> Self {
         Self {
             boxes: HashMap::new(),
-            room: Pool::new(FRAME_BYTES),
+            memory: Pool::new(FRAME_BYTES),
             last_seq: 0,
         }
     }
@@ -49,17 +49,17 @@ impl Frames {
     pub(super) fn add(
         &mut self,
         to: BoxName,
-        from: Address,
+        from: ClientAddress,
         id: [u8; 16],
         mut body: Vec<u8>,
         follows: i64,
         now: Timestamp,
-    ) -> Answer<()> {
+    ) -> RequestResult<()> {
         let new_weight = weight(&body);
         let mut box_weight = 0;
         let mut sender_weight = 0;
         let mut sender_frames = 0;
-        for frame in self.of(to, now) {
+        for frame in self.in_box(to, now) {
             box_weight += weight(&frame.body);
             if frame.from.site() == from.site() {
                 sender_weight += weight(&frame.body);
@@ -67,10 +67,10 @@ impl Frames {
             }
         }
 
-        BOX_BYTES.allows(box_weight + new_weight)?;
-        SENDER_FRAMES.allows(sender_frames + 1)?;
-        SENDER_FRAME_BYTES.allows(sender_weight + new_weight)?;
-        let share = self.room.take(Some(from), new_weight as usize)?;
+        BOX_BYTES.check_total(box_weight + new_weight)?;
+        SENDER_FRAMES.check_total(sender_frames + 1)?;
+        SENDER_FRAME_BYTES.check_total(sender_weight + new_weight)?;
+        let share = self.memory.try_acquire(Some(from), new_weight as usize)?;
 
         body.shrink_to_fit();
         self.last_seq = micros(now).max(self.last_seq + 1);
@@ -102,7 +102,7 @@ impl Frames {
         self.boxes.remove(&name);
     }
 
-    pub(super) fn expire(&mut self, now: Timestamp) {
+    pub(super) fn remove_expired(&mut self, now: Timestamp) {
         self.boxes.retain(|_, frames| {
             frames.retain(|frame| frame.until > now);
             !frames.is_empty()
@@ -110,7 +110,7 @@ impl Frames {
     }
 
     /// A box's frames, oldest first.
-    pub(super) fn of(&self, name: BoxName, now: Timestamp) -> impl Iterator<Item = &Frame> {
+    pub(super) fn in_box(&self, name: BoxName, now: Timestamp) -> impl Iterator<Item = &Frame> {
         self.boxes
             .get(&name)
             .into_iter()

@@ -30,8 +30,8 @@ use crate::{
         weight,
     },
     outside::Outside,
-    quota::{Address, AddressQuota, Quota},
-    refusal::{Answer, Refusal},
+    quota::{AddressQuota, ClientAddress, Quota},
+    refusal::{Refusal, RequestResult},
 };
 
 /// The database's name in a home.
@@ -54,7 +54,7 @@ pub(crate) struct Ledger {
     pub(crate) url: MarketUrl,
     pub(crate) key: SigningIdentity,
     /// A random number that identifies this database, so that a cursor from another is recognised.
-    pub(super) disk: u64,
+    pub(super) database_id: u64,
     pub(crate) size_max_bytes: u64,
     /// Measured when the transaction began.
     is_full: bool,
@@ -65,7 +65,7 @@ pub(crate) struct Ledger {
     pub(crate) watchers: Watchers,
     /// The boxes whose day of reading is not yet written.
     pub(super) touched: HashSet<BoxName>,
-    pub(super) daily: Daily,
+    pub(super) daily: DailyQuotas,
     /// What each address has read in this minute.
     pub(super) reads: AddressQuota,
     /// What was read of each box beyond its reader's allowance.
@@ -75,7 +75,7 @@ pub(crate) struct Ledger {
 }
 
 /// What each address has used today.
-pub(super) struct Daily {
+pub(super) struct DailyQuotas {
     pub(super) wishes: AddressQuota,
     pub(super) choices: AddressQuota,
     pub(super) boxes: AddressQuota,
@@ -92,7 +92,7 @@ pub(super) struct Daily {
     pub(super) bytes: AddressQuota,
 }
 
-impl Daily {
+impl DailyQuotas {
     fn new(scale: u32) -> Self {
         let quota = |limit: limits::Limit, period| AddressQuota::new(limit.scaled(scale), period);
         Self {
@@ -117,7 +117,7 @@ impl Daily {
 }
 
 /// What a market holds. Its sizes are those at the last transaction.
-pub(crate) struct Stock {
+pub(crate) struct StorageStats {
     pub(crate) boxes: u64,
     pub(crate) messages: u64,
     pub(crate) backups: u64,
@@ -150,7 +150,7 @@ impl Ledger {
 
         let format: i64 = db.pragma_query_value(None, "user_version", |row| row.get(0))?;
         match (format, url) {
-            (0, Some(url)) => create(&db, url)?,
+            (0, Some(url)) => create_schema(&db, url)?,
             (0 | FORMAT, _) => {}
             _ => return Ok(None),
         }
@@ -168,7 +168,7 @@ impl Ledger {
                 .try_into()
                 .map_err(|why: &str| rusqlite::Error::ToSqlConversionFailure(why.into()))?,
             key: SigningIdentity::from_bytes(&seed),
-            disk: disk.cast_unsigned(),
+            database_id: disk.cast_unsigned(),
             size_max_bytes: u64::MAX,
             is_full: false,
             used_bytes: 0,
@@ -177,7 +177,7 @@ impl Ledger {
             slots: Slots::default(),
             watchers: Watchers::default(),
             touched: HashSet::new(),
-            daily: Daily::new(1),
+            daily: DailyQuotas::new(1),
             reads: AddressQuota::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             spare_reads: Quota::new(limits::SPARE_READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             news: Arc::default(),
@@ -185,8 +185,8 @@ impl Ledger {
     }
 
     /// Applies the operator's scale. It forgets what was counted, so it is called at the start.
-    pub(crate) fn scale(&mut self, scale: u32) {
-        self.daily = Daily::new(scale);
+    pub(crate) fn set_scale(&mut self, scale: u32) {
+        self.daily = DailyQuotas::new(scale);
         self.reads = AddressQuota::new(
             limits::READ_BYTES_A_MINUTE.scaled(scale),
             Duration::from_secs(60),
@@ -194,10 +194,10 @@ impl Ledger {
     }
 
     /// Begins a transaction, and measures whether the market is full.
-    pub(crate) fn begin(&mut self) -> Answer<()> {
-        self.run("BEGIN IMMEDIATE", [])?;
+    pub(crate) fn begin(&mut self) -> RequestResult<()> {
+        self.execute("BEGIN IMMEDIATE", [])?;
 
-        let pragma = |name| self.number(name, []).unwrap_or_default();
+        let pragma = |name| self.query_number(name, []).unwrap_or_default();
         let page_bytes = pragma("PRAGMA page_size");
         let spare_bytes = pragma("PRAGMA freelist_count") * page_bytes;
         let used_bytes = (pragma("PRAGMA page_count") * page_bytes).saturating_sub(spare_bytes);
@@ -212,47 +212,50 @@ impl Ledger {
     }
 
     /// Runs work inside the transaction, and undoes it if it is refused.
-    pub(crate) fn attempt<T>(&mut self, work: impl FnOnce(&mut Self) -> Answer<T>) -> Answer<T> {
+    pub(crate) fn with_savepoint<T>(
+        &mut self,
+        work: impl FnOnce(&mut Self) -> RequestResult<T>,
+    ) -> RequestResult<T> {
         if self.db.is_autocommit() {
             return Err(Refusal::Fault(None));
         }
 
-        self.run("SAVEPOINT attempt", [])?;
+        self.execute("SAVEPOINT attempt", [])?;
         let outcome = work(self);
         if outcome.is_err() {
             // This fails only if SQLite has given up the transaction, and then so does the commit.
-            let _ = self.run("ROLLBACK TO attempt", []);
+            let _ = self.execute("ROLLBACK TO attempt", []);
         }
 
-        let released = self.run("RELEASE attempt", []);
+        let released = self.execute("RELEASE attempt", []);
         let value = outcome?;
         released?;
         Ok(value)
     }
 
     /// Commits the transaction, or rolls it back if that fails.
-    pub(crate) fn commit(&mut self) -> Answer<()> {
-        if let Err(refusal) = self.run("COMMIT", []) {
-            let _ = self.run("ROLLBACK", []);
+    pub(crate) fn commit(&mut self) -> RequestResult<()> {
+        if let Err(refusal) = self.execute("COMMIT", []) {
+            let _ = self.execute("ROLLBACK", []);
             return Err(refusal);
         }
         Ok(())
     }
 
     /// Removes some of what has expired. Returns whether more may be left.
-    pub(crate) fn sweep(&mut self) -> Answer<bool> {
-        let now = millis(self.now());
+    pub(crate) fn remove_expired(&mut self) -> RequestResult<bool> {
+        let now = to_sql_millis(self.now());
         let today = self.today();
-        self.frames.expire(self.now());
+        self.frames.remove_expired(self.now());
         for name in std::mem::take(&mut self.touched) {
-            self.run(
+            self.execute(
                 "UPDATE boxes SET read_day = max(read_day, ?) WHERE name = ?",
                 params![today, name.0],
             )?;
         }
 
         // A row has expired once its column is at or below the bound.
-        let stale = millis(self.now().before(PROOF_STALE));
+        let stale = to_sql_millis(self.now().before(PROOF_STALE));
         let tables = [
             ("messages", "seq", "until", now),
             ("wishes", "id", "until", now),
@@ -268,17 +271,17 @@ impl Ledger {
             let expired =
                 format!("SELECT {key} FROM {table} WHERE {column} <= ? LIMIT {SWEEP_ROWS}");
             let sql = format!("DELETE FROM {table} WHERE {key} IN ({expired})");
-            let removed = self.run(&sql, [bound])?;
+            let removed = self.execute(&sql, [bound])?;
             has_more |= removed == SWEEP_ROWS;
         }
         Ok(has_more)
     }
 
-    pub(crate) fn stock(&self) -> Answer<Stock> {
-        Ok(Stock {
-            boxes: self.number("SELECT count(*) FROM boxes", [])?,
-            messages: self.number("SELECT count(*) FROM messages", [])?,
-            backups: self.number("SELECT count(*) FROM backups", [])?,
+    pub(crate) fn storage_stats(&self) -> RequestResult<StorageStats> {
+        Ok(StorageStats {
+            boxes: self.query_number("SELECT count(*) FROM boxes", [])?,
+            messages: self.query_number("SELECT count(*) FROM messages", [])?,
+            backups: self.query_number("SELECT count(*) FROM backups", [])?,
             is_full: self.is_full,
             used_bytes: self.used_bytes,
             size_max_bytes: self.size_max_bytes,
@@ -296,7 +299,7 @@ impl Ledger {
         self.now().day().cast_signed()
     }
 
-    pub(super) fn check_room(&self) -> Answer<()> {
+    pub(super) fn require_free_space(&self) -> RequestResult<()> {
         if self.is_full {
             Err(Refusal::FULL)
         } else {
@@ -308,7 +311,7 @@ impl Ledger {
     /// done.
     pub(super) fn count_read<'a>(
         &mut self,
-        by: Address,
+        by: ClientAddress,
         items: impl Iterator<Item = &'a Item>,
         gone: usize,
     ) {
@@ -321,22 +324,22 @@ impl Ledger {
 
     /// The next position. It follows the clock, so that a cursor does not tell how much others have
     /// posted.
-    pub(super) fn next_seq(&self) -> Answer<i64> {
-        self.run(
+    pub(super) fn next_seq(&self) -> RequestResult<i64> {
+        self.execute(
             "UPDATE market SET seq = max(seq + 1, ?)",
             [micros(self.now())],
         )?;
         self.last_seq()
     }
 
-    pub(super) fn last_seq(&self) -> Answer<i64> {
-        self.value("SELECT seq FROM market", [])?
+    pub(super) fn last_seq(&self) -> RequestResult<i64> {
+        self.query_value("SELECT seq FROM market", [])?
             .ok_or(Refusal::Fault(None))
     }
 
     /// Writes positions as a cursor of this database.
-    pub(super) fn cursor(&self, positions: &[i64]) -> String {
-        let mut cursor = format!("{:x}", self.disk);
+    pub(super) fn format_cursor(&self, positions: &[i64]) -> String {
+        let mut cursor = format!("{:x}", self.database_id);
         for position in positions {
             cursor = format!("{cursor}.{position:x}");
         }
@@ -345,8 +348,11 @@ impl Ledger {
 
     /// Parses a cursor into its positions. `None` if it is malformed, of another database, or ahead
     /// of this one.
-    pub(super) fn positions<const N: usize>(&self, cursor: &str) -> Answer<Option<[i64; N]>> {
-        let Some(rest) = cursor.strip_prefix(&format!("{:x}.", self.disk)) else {
+    pub(super) fn parse_cursor<const N: usize>(
+        &self,
+        cursor: &str,
+    ) -> RequestResult<Option<[i64; N]>> {
+        let Some(rest) = cursor.strip_prefix(&format!("{:x}.", self.database_id)) else {
             return Ok(None);
         };
 
@@ -361,12 +367,16 @@ impl Ledger {
     }
 
     /// Runs a statement, and returns how many rows it changed.
-    pub(super) fn run(&self, sql: &str, values: impl Params) -> Answer<usize> {
+    pub(super) fn execute(&self, sql: &str, values: impl Params) -> RequestResult<usize> {
         Ok(self.db.prepare_cached(sql)?.execute(values)?)
     }
 
     /// The first column of the first row.
-    pub(super) fn value<T: FromSql>(&self, sql: &str, values: impl Params) -> Answer<Option<T>> {
+    pub(super) fn query_value<T: FromSql>(
+        &self,
+        sql: &str,
+        values: impl Params,
+    ) -> RequestResult<Option<T>> {
         Ok(self
             .db
             .prepare_cached(sql)?
@@ -375,19 +385,23 @@ impl Ledger {
     }
 
     /// A count or a sum, where no row means 0.
-    pub(super) fn number(&self, sql: &str, values: impl Params) -> Answer<u64> {
-        let number: Option<i64> = self.value::<Option<i64>>(sql, values)?.flatten();
+    pub(super) fn query_number(&self, sql: &str, values: impl Params) -> RequestResult<u64> {
+        let number: Option<i64> = self.query_value::<Option<i64>>(sql, values)?.flatten();
         Ok(number.unwrap_or(0).cast_unsigned())
     }
 
     /// The first column of all rows.
-    pub(super) fn column<T: FromSql>(&self, sql: &str, values: impl Params) -> Answer<Vec<T>> {
-        let rows: Vec<(T,)> = self.rows(sql, values)?;
+    pub(super) fn query_column<T: FromSql>(
+        &self,
+        sql: &str,
+        values: impl Params,
+    ) -> RequestResult<Vec<T>> {
+        let rows: Vec<(T,)> = self.query_rows(sql, values)?;
         Ok(rows.into_iter().map(|(value,)| value).collect())
     }
 
     /// All rows, as tuples.
-    pub(super) fn rows<T>(&self, sql: &str, values: impl Params) -> Answer<Vec<T>>
+    pub(super) fn query_rows<T>(&self, sql: &str, values: impl Params) -> RequestResult<Vec<T>>
     where
         T: for<'a> TryFrom<&'a Row<'a>, Error = rusqlite::Error>,
     {
@@ -398,7 +412,7 @@ impl Ledger {
 }
 
 /// Creates the tables, the market's key and the database's id.
-fn create(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
+fn create_schema(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
     let seed = SigningIdentity::random(&mut rng()).to_bytes();
     let disk = rng().next_u64().cast_signed();
     db.execute_batch(concat!("BEGIN IMMEDIATE;", include_str!("schema.sql")))?;
@@ -410,16 +424,16 @@ fn create(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
 }
 
 /// A time as the database stores it.
-pub(super) fn millis(time: Timestamp) -> i64 {
+pub(super) fn to_sql_millis(time: Timestamp) -> i64 {
     i64::try_from(time.as_millis()).unwrap_or(i64::MAX)
 }
 
-pub(super) fn timestamp(millis: i64) -> Timestamp {
+pub(super) fn from_sql_millis(millis: i64) -> Timestamp {
     Timestamp::from_millis(millis.cast_unsigned())
 }
 
 /// The registered domain of a host, or else the host. Limits count by it, since subdomains are
 /// free.
-pub(crate) fn registered(host: &str) -> &str {
+pub(crate) fn registered_name(host: &str) -> &str {
     registered_domain(host).unwrap_or(host)
 }

@@ -8,12 +8,12 @@ use allod_protocol::model::market::{Board, MarketUrl};
 use rusqlite::params;
 use strum::{EnumString, IntoStaticStr};
 
-use super::ledger::{Ledger, millis};
+use super::ledger::{Ledger, to_sql_millis};
 use crate::{
     catch_up::NoticePage,
-    config::Carried,
+    config::BoardFilter,
     limits::{GAP_PAUSE, LINKS_MAX, NOTICES_A_PAGE, ORIGINS_A_LINK, ROWS_A_PAGE},
-    refusal::Answer,
+    refusal::RequestResult,
 };
 
 /// Another market that the operator has named.
@@ -52,14 +52,14 @@ impl LinkState {
 
 impl Ledger {
     /// Adds a link, or resets it. Returns `false` if there are too many.
-    pub(crate) fn link(&self, url: &MarketUrl) -> Answer<bool> {
+    pub(crate) fn add_link(&self, url: &MarketUrl) -> RequestResult<bool> {
         let other_links =
-            self.number("SELECT count(*) FROM links WHERE url != ?", [url.as_str()])?;
+            self.query_number("SELECT count(*) FROM links WHERE url != ?", [url.as_str()])?;
         if other_links >= LINKS_MAX as u64 {
             return Ok(false);
         }
 
-        self.run(
+        self.execute(
             "INSERT INTO links VALUES (?, NULL, '') ON CONFLICT DO UPDATE SET state = NULL",
             [url.as_str()],
         )?;
@@ -67,12 +67,13 @@ impl Ledger {
     }
 
     /// Returns whether there was such a link.
-    pub(crate) fn unlink(&self, url: &MarketUrl) -> Answer<bool> {
-        Ok(self.run("DELETE FROM links WHERE url = ?", [url.as_str()])? > 0)
+    pub(crate) fn remove_link(&self, url: &MarketUrl) -> RequestResult<bool> {
+        Ok(self.execute("DELETE FROM links WHERE url = ?", [url.as_str()])? > 0)
     }
 
-    pub(crate) fn links(&self) -> Answer<Vec<Link>> {
-        let rows: Vec<(String, Option<String>)> = self.rows("SELECT url, state FROM links", [])?;
+    pub(crate) fn links(&self) -> RequestResult<Vec<Link>> {
+        let rows: Vec<(String, Option<String>)> =
+            self.query_rows("SELECT url, state FROM links", [])?;
         let links = rows.into_iter().filter_map(|(url, state)| {
             Some(Link {
                 market: url.try_into().ok()?,
@@ -84,26 +85,26 @@ impl Ledger {
 
     /// Resets every link's state, and its cursor if other boards are carried now. Returns the
     /// boards that have notices, and the last position.
-    pub(crate) fn start_links(&self, carried: &Carried) -> Answer<(Vec<String>, i64)> {
+    pub(crate) fn reset_links(&self, carried: &BoardFilter) -> RequestResult<(Vec<String>, i64)> {
         let countries = carried.countries.iter().map(|country| country.as_str());
         let categories = carried.categories.iter().map(|category| category.as_str());
         let filter: String = countries.chain(categories).collect();
 
         let sql = "UPDATE market SET carried = ?1 WHERE carried != ?1";
-        let has_changed = self.run(sql, [filter])? > 0;
-        self.run(
+        let has_changed = self.execute(sql, [filter])? > 0;
+        self.execute(
             "UPDATE links SET state = NULL, cursor = iif(?, '', cursor)",
             [has_changed],
         )?;
 
-        let boards = self.column("SELECT DISTINCT board FROM notices", [])?;
+        let boards = self.query_column("SELECT DISTINCT board FROM notices", [])?;
         Ok((boards, self.last_seq()?))
     }
 
     /// Returns all links, and those that need a new task, which it marks as being tried.
-    pub(crate) fn follow_links(&self) -> Answer<(Vec<MarketUrl>, Vec<MarketUrl>)> {
-        let query_urls = |sql| -> Answer<Vec<MarketUrl>> {
-            let urls: Vec<String> = self.column(sql, [])?;
+    pub(crate) fn poll_links(&self) -> RequestResult<(Vec<MarketUrl>, Vec<MarketUrl>)> {
+        let query_urls = |sql| -> RequestResult<Vec<MarketUrl>> {
+            let urls: Vec<String> = self.query_column(sql, [])?;
             Ok(urls
                 .into_iter()
                 .filter_map(|url| url.try_into().ok())
@@ -116,39 +117,40 @@ impl Ledger {
         Ok((all, added))
     }
 
-    pub(crate) fn note_link(&self, url: &MarketUrl, state: LinkState) -> Answer<()> {
+    pub(crate) fn set_link_state(&self, url: &MarketUrl, state: LinkState) -> RequestResult<()> {
         let sql = "UPDATE links SET state = ? WHERE url = ? AND state IS NOT NULL";
-        self.run(sql, [state.as_str(), url.as_str()])?;
+        self.execute(sql, [state.as_str(), url.as_str()])?;
         Ok(())
     }
 
     /// How far a linked market has been read. It is empty at the start.
-    pub(crate) fn link_cursor(&self, url: &MarketUrl) -> Answer<String> {
+    pub(crate) fn link_cursor(&self, url: &MarketUrl) -> RequestResult<String> {
         Ok(self
-            .value("SELECT cursor FROM links WHERE url = ?", [url.as_str()])?
+            .query_value("SELECT cursor FROM links WHERE url = ?", [url.as_str()])?
             .unwrap_or_default())
     }
 
     /// Moves a link's cursor past a page, and opens a gap before it for each origin that was
     /// deferred.
-    pub(crate) fn advance(
+    pub(crate) fn advance_cursor(
         &self,
         via: &MarketUrl,
         after: &str,
         next: &str,
         deferred_origins: &[MarketUrl],
-    ) -> Answer<()> {
+    ) -> RequestResult<()> {
         let via = via.as_str();
-        let due = millis(self.now().after(GAP_PAUSE.0));
+        let due = to_sql_millis(self.now().after(GAP_PAUSE.0));
         let sql = "UPDATE links SET cursor = ? WHERE url = ? AND cursor = ?";
-        if self.run(sql, [next, via, after])? == 0 {
+        if self.execute(sql, [next, via, after])? == 0 {
             // The operator has reset or removed the link meanwhile.
             return Ok(());
         }
 
         for origin in deferred_origins {
-            if self.number("SELECT count(*) FROM gaps WHERE via = ?", [via])? < ORIGINS_A_LINK {
-                self.run(
+            if self.query_number("SELECT count(*) FROM gaps WHERE via = ?", [via])? < ORIGINS_A_LINK
+            {
+                self.execute(
                     "INSERT OR IGNORE INTO gaps VALUES (?, ?, ?, 0, ?)",
                     params![via, origin.as_str(), after, due],
                 )?;
@@ -158,10 +160,13 @@ impl Ledger {
     }
 
     /// An origin that is to be read again at this link, and from where.
-    pub(crate) fn gap_due(&self, via: &MarketUrl) -> Answer<Option<(MarketUrl, String)>> {
+    pub(crate) fn next_due_gap(
+        &self,
+        via: &MarketUrl,
+    ) -> RequestResult<Option<(MarketUrl, String)>> {
         let sql = "SELECT origin, cursor FROM gaps WHERE via = ? AND due <= ? ORDER BY due LIMIT 1";
-        let values = params![via.as_str(), millis(self.now())];
-        let Some((origin, cursor)) = self.rows::<(String, String)>(sql, values)?.pop() else {
+        let values = params![via.as_str(), to_sql_millis(self.now())];
+        let Some((origin, cursor)) = self.query_rows::<(String, String)>(sql, values)?.pop() else {
             return Ok(None);
         };
         Ok(MarketUrl::try_from(origin)
@@ -170,16 +175,16 @@ impl Ledger {
     }
 
     /// Closes a gap. If a part remains, it is read again from that cursor after a longer pause.
-    pub(crate) fn note_gap(
+    pub(crate) fn update_gap(
         &self,
         via: &MarketUrl,
         origin: &MarketUrl,
         remaining: Option<String>,
-    ) -> Answer<()> {
+    ) -> RequestResult<()> {
         let via = via.as_str();
         let origin = origin.as_str();
         let Some(cursor) = remaining else {
-            self.run(
+            self.execute(
                 "DELETE FROM gaps WHERE via = ? AND origin = ?",
                 [via, origin],
             )?;
@@ -187,25 +192,25 @@ impl Ledger {
         };
 
         let sql = "SELECT tries FROM gaps WHERE via = ? AND origin = ?";
-        let tries = self.number(sql, [via, origin])?.min(20) as u32 + 1;
+        let tries = self.query_number(sql, [via, origin])?.min(20) as u32 + 1;
         let (first_pause, longest_pause) = GAP_PAUSE;
         let pause = (first_pause * 2_u32.pow(tries)).min(longest_pause);
-        let due = millis(self.now().after(pause));
+        let due = to_sql_millis(self.now().after(pause));
 
         let sql = "UPDATE gaps SET cursor = ?, tries = ?, due = ? WHERE via = ? AND origin = ?";
-        self.run(sql, params![cursor, tries, due, via, origin])?;
+        self.execute(sql, params![cursor, tries, due, via, origin])?;
         Ok(())
     }
 
     /// The notices after a cursor that a linked market wants. It gets none of its own back.
-    pub(crate) fn page(
+    pub(crate) fn read_notice_page(
         &self,
         after: &str,
         origin: Option<&MarketUrl>,
-        filter: &Carried,
+        filter: &BoardFilter,
         asker: &MarketUrl,
-    ) -> Answer<NoticePage> {
-        let [mut seq] = self.positions(after)?.unwrap_or([0]);
+    ) -> RequestResult<NoticePage> {
+        let [mut seq] = self.parse_cursor(after)?.unwrap_or([0]);
         let condition = if origin.is_some() {
             "origin = ?1"
         } else {
@@ -216,7 +221,7 @@ impl Ledger {
             WHERE {condition} AND seq > ?3 ORDER BY seq LIMIT {ROWS_A_PAGE}"
         );
         let values = params![origin.map(MarketUrl::as_str), asker.as_str(), seq];
-        let rows: Vec<(i64, String, bool)> = self.rows(&sql, values)?;
+        let rows: Vec<(i64, String, bool)> = self.query_rows(&sql, values)?;
 
         let mut notices = Vec::new();
         let mut more = rows.len() == ROWS_A_PAGE;
@@ -227,9 +232,9 @@ impl Ledger {
             }
 
             seq = position;
-            if is_shared && Board::parse(&board).is_some_and(|board| filter.has(&board)) {
+            if is_shared && Board::parse(&board).is_some_and(|board| filter.includes(&board)) {
                 let signed: Option<Vec<u8>> =
-                    self.value("SELECT signed FROM notices WHERE seq = ?", [seq])?;
+                    self.query_value("SELECT signed FROM notices WHERE seq = ?", [seq])?;
                 notices.extend(signed.map(Into::into));
             }
         }
@@ -237,19 +242,19 @@ impl Ledger {
         Ok(NoticePage {
             market: self.url.clone(),
             notices,
-            next: self.cursor(&[seq]),
+            next: self.format_cursor(&[seq]),
             more,
         })
     }
 
     /// The positions and boards of the notices after a position, with the bytes of those that are
     /// our own.
-    pub(crate) fn stored_after(&self, seq: i64) -> Answer<Vec<Stored>> {
+    pub(crate) fn notices_after(&self, seq: i64) -> RequestResult<Vec<NoticeRow>> {
         let sql = "SELECT seq, board, iif(origin = ?, signed, NULL) FROM notices \
             WHERE seq > ? ORDER BY seq LIMIT ?";
-        self.rows(sql, params![self.url.as_str(), seq, ROWS_A_PAGE as i64])
+        self.query_rows(sql, params![self.url.as_str(), seq, ROWS_A_PAGE as i64])
     }
 }
 
 /// A notice's position, its board, and its bytes if it is our own.
-type Stored = (i64, String, Option<Vec<u8>>);
+type NoticeRow = (i64, String, Option<Vec<u8>>);

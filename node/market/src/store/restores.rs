@@ -11,7 +11,7 @@ use allod_platform::file;
 use allod_protocol::model::market::BoxName;
 
 use super::ledger::{FILE, Ledger};
-use crate::refusal::Answer;
+use crate::refusal::RequestResult;
 
 /// Begins the name of an empty file, which ends with the position at the last stop. Since the
 /// position is in the name, the file outlasts a copy that is written over the folder.
@@ -19,7 +19,7 @@ const STOP_MARK: &str = "stopped-at-";
 
 impl Ledger {
     /// Compares the database with what the last run left, in the first transaction of a start.
-    pub(crate) fn detect_restore(&mut self) -> Answer<()> {
+    pub(crate) fn detect_restore(&mut self) -> RequestResult<()> {
         let last = self.last_seq()?;
         let is_behind = self.stop_marks().iter().any(|(_, seq)| *seq > last);
         if is_behind || self.is_in_another_file()? {
@@ -33,16 +33,16 @@ impl Ledger {
     }
 
     /// Marks every box but those of wishes, which take no revocation. Returns how many are marked.
-    pub(crate) fn note_restore(&mut self) -> Answer<u64> {
+    pub(crate) fn note_restore(&mut self) -> RequestResult<u64> {
         let mark = "INSERT OR IGNORE INTO restored_boxes
             SELECT name FROM boxes WHERE name NOT IN (SELECT box FROM wishes)";
-        self.run(mark, [])?;
-        self.number("SELECT count(*) FROM restored_boxes", [])
+        self.execute(mark, [])?;
+        self.query_number("SELECT count(*) FROM restored_boxes", [])
     }
 
     /// Records the present file as the database's own.
-    pub(crate) fn adopt_file(&mut self) -> Answer<()> {
-        self.run(
+    pub(crate) fn adopt_file(&mut self) -> RequestResult<()> {
+        self.execute(
             "INSERT OR REPLACE INTO own_file VALUES (0, ?, ?)",
             self.file_identity(),
         )
@@ -68,21 +68,22 @@ impl Ledger {
             .map(drop)
     }
 
-    pub(super) fn is_restored(&self, name: BoxName) -> Answer<bool> {
-        Ok(self.number(
+    pub(super) fn is_restored(&self, name: BoxName) -> RequestResult<bool> {
+        Ok(self.query_number(
             "SELECT count(*) FROM restored_boxes WHERE name = ?",
             [name.0],
         )? > 0)
     }
 
     /// Ends a box's mark, and returns whether it had one.
-    pub(super) fn acknowledge_restore(&self, name: BoxName) -> Answer<bool> {
-        Ok(self.run("DELETE FROM restored_boxes WHERE name = ?", [name.0])? > 0)
+    pub(super) fn acknowledge_restore(&self, name: BoxName) -> RequestResult<bool> {
+        Ok(self.execute("DELETE FROM restored_boxes WHERE name = ?", [name.0])? > 0)
     }
 
-    fn is_in_another_file(&self) -> Answer<bool> {
-        let stored: Option<(Option<i64>, Option<i64>)> =
-            self.rows("SELECT inode, created FROM own_file", [])?.pop();
+    fn is_in_another_file(&self) -> RequestResult<bool> {
+        let stored: Option<(Option<i64>, Option<i64>)> = self
+            .query_rows("SELECT inode, created FROM own_file", [])?
+            .pop();
         let Some((own_inode, own_created)) = stored else {
             return Ok(false);
         };

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use allod_protocol::peer::domain::{Claim, Found};
+use allod_protocol::peer::domain::{CheckResult, DomainClaim};
 use rusqlite::params;
 
-use super::ledger::{Ledger, millis, registered};
+use super::ledger::{Ledger, registered_name, to_sql_millis};
 use crate::{
     limits::{PROOF_FRESH, PROOF_STALE},
-    refusal::{Answer, Refusal},
+    refusal::{Refusal, RequestResult},
 };
 
 /// The pause before a site that did not answer is asked again.
@@ -18,9 +18,9 @@ const OF_SELLER: &str = "registered = ? AND domain = ? AND key = ?";
 
 impl Ledger {
     /// Refuses a seller whose domain is not known to name its key.
-    pub(super) fn check_proven(&self, claim: &Claim) -> Answer<()> {
+    pub(super) fn check_proven(&self, claim: &DomainClaim) -> RequestResult<()> {
         let sql = "SELECT count(*) FROM sellers WHERE domain = ? AND key = ?";
-        let is_proven = self.number(sql, params![claim.domain, claim.key])? > 0;
+        let is_proven = self.query_number(sql, params![claim.domain, claim.key])? > 0;
         if is_proven {
             Ok(())
         } else {
@@ -30,31 +30,35 @@ impl Ledger {
 
     /// Stores what a domain's file said. A seller that it denies, or whose site stays silent, loses
     /// its offers.
-    pub(crate) fn note_proof(&self, claim: &Claim, found: Found) -> Answer<()> {
+    pub(crate) fn record_proof(
+        &self,
+        claim: &DomainClaim,
+        found: CheckResult,
+    ) -> RequestResult<()> {
         let now = self.now();
-        if found == Found::Named {
+        if found == CheckResult::Named {
             let row = params![
                 claim.domain,
                 claim.key,
-                millis(now),
-                millis(now.after(PROOF_FRESH))
+                to_sql_millis(now),
+                to_sql_millis(now.after(PROOF_FRESH))
             ];
-            self.run("INSERT OR REPLACE INTO sellers VALUES (?, ?, ?, ?)", row)?;
+            self.execute("INSERT OR REPLACE INTO sellers VALUES (?, ?, ?, ?)", row)?;
             return Ok(());
         }
 
         // A denial ends any proof, and silence only a stale one.
-        let proven_before = if found == Found::NotNamed {
+        let proven_before = if found == CheckResult::NotNamed {
             i64::MAX
         } else {
-            millis(now.before(PROOF_STALE))
+            to_sql_millis(now.before(PROOF_STALE))
         };
         let sql = "DELETE FROM sellers WHERE domain = ? AND key = ? AND proven <= ?";
-        let is_removed = self.run(sql, params![claim.domain, claim.key, proven_before])? > 0;
+        let is_removed = self.execute(sql, params![claim.domain, claim.key, proven_before])? > 0;
         if is_removed {
-            self.remove(
+            self.remove_notices(
                 OF_SELLER,
-                params![registered(&claim.domain), claim.domain, claim.key],
+                params![registered_name(&claim.domain), claim.domain, claim.key],
             )?;
         }
         Ok(())
@@ -62,23 +66,26 @@ impl Ledger {
 
     /// Some sellers that must be checked again. One without offers is forgotten instead, until it
     /// posts again.
-    pub(crate) fn sellers_due(&self, limit: i64) -> Answer<Vec<Claim>> {
+    pub(crate) fn take_due_sellers(&self, limit: i64) -> RequestResult<Vec<DomainClaim>> {
         let now = self.now();
         let sql = "SELECT domain, key FROM sellers WHERE due <= ? ORDER BY due LIMIT ?";
-        let due: Vec<(String, [u8; 32])> = self.rows(sql, [millis(now), limit])?;
+        let due: Vec<(String, [u8; 32])> = self.query_rows(sql, [to_sql_millis(now), limit])?;
 
         let is_open = "rank % 2 = 0 AND signed IS NOT NULL AND until > ?";
         let count_offers = format!("SELECT count(*) FROM notices WHERE {is_open} AND {OF_SELLER}");
         let mut claims = Vec::new();
         for (domain, key) in due {
-            let seller = params![millis(now), registered(&domain), domain, key];
-            if self.number(&count_offers, seller)? == 0 {
+            let seller = params![to_sql_millis(now), registered_name(&domain), domain, key];
+            if self.query_number(&count_offers, seller)? == 0 {
                 let sql = "DELETE FROM sellers WHERE domain = ? AND key = ?";
-                self.run(sql, params![domain, key])?;
+                self.execute(sql, params![domain, key])?;
             } else {
                 let sql = "UPDATE sellers SET due = ? WHERE domain = ? AND key = ?";
-                self.run(sql, params![millis(now.after(ASK_AGAIN)), domain, key])?;
-                claims.push(Claim { domain, key });
+                self.execute(
+                    sql,
+                    params![to_sql_millis(now.after(ASK_AGAIN)), domain, key],
+                )?;
+                claims.push(DomainClaim { domain, key });
             }
         }
         Ok(claims)

@@ -16,12 +16,12 @@ use rusqlite::params;
 
 use super::{
     boxes::MessageKind,
-    ledger::{Ledger, millis},
+    ledger::{Ledger, to_sql_millis},
 };
 use crate::{
     limits::{KEPT_GRACE_BYTES, KEYS_MAX, RESERVED_SLOTS, SENDER_SAFE_SLOTS, SLOTS_A_BOX},
-    quota::Address,
-    refusal::{Answer, Refusal},
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
 };
 
 /// What is known of the boxes' slots in memory alone.
@@ -35,14 +35,14 @@ pub(super) struct Slots {
 
 impl Slots {
     /// Records how far a box's owner has read, if the box is tracked.
-    pub(super) fn note_read(&mut self, name: BoxName, seq: i64) {
+    pub(super) fn record_read(&mut self, name: BoxName, seq: i64) {
         self.read_through
             .entry(name)
             .and_modify(|through| *through = seq);
     }
 
     /// Starts to track how far a box is read.
-    fn follow(&mut self, name: BoxName) {
+    fn track(&mut self, name: BoxName) {
         if self.read_through.len() >= KEYS_MAX {
             self.read_through.clear();
         }
@@ -50,30 +50,34 @@ impl Slots {
     }
 
     /// A keyed hash that groups a sender's messages in one box, without storing its address.
-    fn tag(&self, name: BoxName, from: Address) -> i64 {
+    fn sender_tag(&self, name: BoxName, from: ClientAddress) -> i64 {
         self.tags.hash_one((name, from.site())).cast_signed()
     }
 }
 
 impl Ledger {
     /// Finds a slot for a new small kept message, if need be by removing another.
-    pub(super) fn make_slot(&mut self, name: BoxName, from: Address) -> Answer<()> {
+    pub(super) fn allocate_slot(
+        &mut self,
+        name: BoxName,
+        from: ClientAddress,
+    ) -> RequestResult<()> {
         let sql = "SELECT count(*), count(*) FILTER (WHERE weight <= ?) FROM messages
             WHERE box = ? AND kind = ? AND until > ?";
         let values = params![
             KEPT_GRACE_BYTES as i64,
             name.0,
             MessageKind::Kept.to_sql(),
-            millis(self.now())
+            to_sql_millis(self.now())
         ];
-        let (total, small): (i64, i64) = self.rows(sql, values)?.pop().unwrap_or_default();
+        let (total, small): (i64, i64) = self.query_rows(sql, values)?.pop().unwrap_or_default();
         if total.cast_unsigned() >= SENDER_SAFE_SLOTS {
-            self.slots.follow(name);
+            self.slots.track(name);
         }
 
-        let mut capacity = SLOTS_A_BOX.allows(total.cast_unsigned() + 1);
+        let mut capacity = SLOTS_A_BOX.check_total(total.cast_unsigned() + 1);
         if capacity.is_ok() && small.cast_unsigned() >= RESERVED_SLOTS {
-            capacity = self.check_room();
+            capacity = self.require_free_space();
         }
         let Err(refusal) = capacity else {
             return Ok(());
@@ -86,29 +90,41 @@ impl Ledger {
         } else {
             i64::MAX
         };
-        let seq = self.evictable(name, from, weight_max)?.ok_or(refusal)?;
-        self.run("DELETE FROM messages WHERE seq = ?", [seq])?;
+        let seq = self
+            .find_evictable(name, from, weight_max)?
+            .ok_or(refusal)?;
+        self.execute("DELETE FROM messages WHERE seq = ?", [seq])?;
         Ok(())
     }
 
     /// Notes where the kept message at this position came from.
-    pub(super) fn note_sender(&self, name: BoxName, seq: i64, from: Address) -> Answer<()> {
-        let tag = self.slots.tag(name, from);
-        self.run("INSERT INTO senders VALUES (?, ?)", [seq, tag])?;
+    pub(super) fn record_sender(
+        &self,
+        name: BoxName,
+        seq: i64,
+        from: ClientAddress,
+    ) -> RequestResult<()> {
+        let tag = self.slots.sender_tag(name, from);
+        self.execute("INSERT INTO senders VALUES (?, ?)", [seq, tag])?;
         Ok(())
     }
 
     /// The position of the kept message that gives way to one from this address.
-    fn evictable(&self, name: BoxName, from: Address, weight_max: i64) -> Answer<Option<i64>> {
+    fn find_evictable(
+        &self,
+        name: BoxName,
+        from: ClientAddress,
+        weight_max: i64,
+    ) -> RequestResult<Option<i64>> {
         let sql = "SELECT seq, tag FROM messages LEFT JOIN senders USING (seq)
             WHERE box = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
         let values = params![
             name.0,
             MessageKind::Kept.to_sql(),
-            millis(self.now()),
+            to_sql_millis(self.now()),
             weight_max
         ];
-        let messages: Vec<(i64, Option<i64>)> = self.rows(sql, values)?;
+        let messages: Vec<(i64, Option<i64>)> = self.query_rows(sql, values)?;
 
         // A message that the owner has read goes first.
         let read_through = self.slots.read_through.get(&name).copied().unwrap_or(0);
@@ -126,7 +142,7 @@ impl Ledger {
                 by_sender.entry(tag).or_default().push(seq);
             }
         }
-        let own_tag = self.slots.tag(name, from);
+        let own_tag = self.slots.sender_tag(name, from);
         let own_count = by_sender.get(&own_tag).map_or(0, Vec::len) as u64;
         let Some(largest) = by_sender.values().max_by_key(|seqs| seqs.len()) else {
             return Ok(None);

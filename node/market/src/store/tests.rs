@@ -2,7 +2,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use allod_protocol::{model::market::BoxName, peer::domain::Found, wire::post::Post};
+use allod_protocol::{model::market::BoxName, peer::domain::CheckResult, wire::post::Post};
 use data_encoding::HEXLOWER;
 use tempfile::TempDir;
 
@@ -12,8 +12,8 @@ use crate::{
         BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE, SHORT_FRAME_BYTES, SLOTS_A_DAY,
     },
     notice::{Content, Statement},
-    quota::Address,
-    refusal::{Answer, Refusal},
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
     tests::{
         World,
         posts::{OFFERS, START, choice, kept, key, offer_for, withdrawal},
@@ -22,7 +22,7 @@ use crate::{
 };
 
 const BOX: BoxName = BoxName([1; 16]);
-const ONE: Address = Address::V4(1);
+const ONE: ClientAddress = ClientAddress::V4(1);
 
 /// A ledger with one box, inside a transaction.
 fn ledger() -> (Arc<World>, Ledger, TempDir) {
@@ -36,12 +36,13 @@ fn ledger() -> (Arc<World>, Ledger, TempDir) {
     (world, ledger, home)
 }
 
-fn post(ledger: &mut Ledger, from: Address, body: &[u8]) -> Answer<()> {
-    ledger.attempt(|ledger| ledger.post(BOX, from, &Post::read(body).unwrap(), body))
+fn post(ledger: &mut Ledger, from: ClientAddress, body: &[u8]) -> RequestResult<()> {
+    ledger
+        .with_savepoint(|ledger| ledger.post_message(BOX, from, &Post::decode(body).unwrap(), body))
 }
 
 /// Takes a proven seller's post from a link.
-fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> Answer<bool> {
+fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> RequestResult<bool> {
     let signer = key(origin);
     let board = OFFERS.to_owned();
     let content = Content::Post(post);
@@ -51,30 +52,35 @@ fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> Answer<bool> {
         board,
         content,
     }
-    .signed(&signer);
-    let entry = notice.statement.entry()?;
-    ledger.note_proof(entry.seller.as_ref().unwrap(), Found::Named)?;
-    ledger.attempt(|ledger| ledger.take(&notice, &entry, Some(&url("two"))))
+    .sign(&signer);
+    let entry = notice.statement.to_entry()?;
+    ledger.record_proof(entry.seller.as_ref().unwrap(), CheckResult::Named)?;
+    ledger.with_savepoint(|ledger| ledger.store_notice(&notice, &entry, Some(&url("two"))))
 }
 
 #[test]
 fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_bounded() {
     let (world, mut ledger, _home) = ledger();
     for slot in 0..=u8::MAX {
-        post(&mut ledger, Address::V4(slot.into()), &kept(slot, b"a")).unwrap();
+        post(
+            &mut ledger,
+            ClientAddress::V4(slot.into()),
+            &kept(slot, b"a"),
+        )
+        .unwrap();
     }
     let more = Post::Kept {
         slot: *b"yet another slot",
         sealed: Vec::new(),
     };
     assert_eq!(
-        ledger.post(BOX, ONE, &more, b""),
+        ledger.post_message(BOX, ONE, &more, b""),
         Err(Refusal::Limit("slots_a_box"))
     );
     post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
     post(&mut ledger, ONE, &choice(0)).unwrap();
     let first = ledger
-        .read(&[(BOX, String::new())], ONE)
+        .read_boxes(&[(BOX, String::new())], ONE)
         .unwrap()
         .boxes
         .remove(0);
@@ -82,24 +88,24 @@ fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_b
     assert_eq!(
         (
             first.items.len(),
-            ledger.read(&rest, ONE).unwrap().boxes[0].items.len()
+            ledger.read_boxes(&rest, ONE).unwrap().boxes[0].items.len()
         ),
         (256, 1)
     );
 
-    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most + 1, START);
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
     let spare = ledger
-        .read(&[(BOX, String::new())], ONE)
+        .read_boxes(&[(BOX, String::new())], ONE)
         .unwrap()
         .boxes
         .remove(0);
     let rest = [(BOX, spare.next)];
-    assert!(ledger.read(&rest, ONE).unwrap().boxes.is_empty());
+    assert!(ledger.read_boxes(&rest, ONE).unwrap().boxes.is_empty());
     world.pass(Duration::from_secs(60));
     assert_eq!(
         (
             spare.items.len(),
-            ledger.read(&rest, ONE).unwrap().boxes[0].items.len()
+            ledger.read_boxes(&rest, ONE).unwrap().boxes[0].items.len()
         ),
         (128, 129)
     );
@@ -111,13 +117,18 @@ fn a_flood_at_one_box_keeps_no_revocation_in_another() {
     let counter = BoxName([77; 16]);
     ledger.open_box(counter, ONE).unwrap();
     ledger
-        .post_frame(counter, Address::V4(2), None, ([0; 16], vec![0; 1 << 20]))
+        .post_frame(
+            counter,
+            ClientAddress::V4(2),
+            None,
+            ([0; 16], vec![0; 1 << 20]),
+        )
         .unwrap();
-    ledger.read(&[(counter, String::new())], ONE).unwrap();
-    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most + 1, START);
+    ledger.read_boxes(&[(counter, String::new())], ONE).unwrap();
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
     post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
     let mail = ledger
-        .read(&[(counter, String::new()), (BOX, String::new())], ONE)
+        .read_boxes(&[(counter, String::new()), (BOX, String::new())], ONE)
         .unwrap();
     assert_eq!(
         Vec::from_iter(mail.boxes.iter().map(|page| page.name.clone())),
@@ -131,7 +142,7 @@ fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_ba
     ledger
         .daily
         .frame_bytes
-        .add(ONE, FRAME_BYTES_A_DAY.most, START);
+        .add(ONE, FRAME_BYTES_A_DAY.max, START);
     assert_eq!(
         ledger.post_frame(BOX, ONE, None, ([0; 16], vec![0; 99])),
         Err(Refusal::Limit("frame_bytes_a_day"))
@@ -146,20 +157,20 @@ fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
         ledger
             .daily
             .bytes
-            .charge(Address::V6(home), BYTES_A_DAY.most - 100, START)
+            .charge(ClientAddress::V6(home), BYTES_A_DAY.max - 100, START)
             .unwrap();
     }
 
     let tiny = kept(0, b"a");
     assert_eq!(
-        post(&mut ledger, Address::V6(0), &tiny),
+        post(&mut ledger, ClientAddress::V6(0), &tiny),
         Err(Refusal::Limit("bytes_a_day"))
     );
     assert_eq!(
-        post(&mut ledger, Address::V6(255), &tiny),
+        post(&mut ledger, ClientAddress::V6(255), &tiny),
         Err(Refusal::Limit("network_bytes_a_day"))
     );
-    post(&mut ledger, Address::V6(256), &tiny).unwrap();
+    post(&mut ledger, ClientAddress::V6(256), &tiny).unwrap();
 }
 
 #[test]
@@ -169,7 +180,7 @@ fn one_address_leaves_room_for_the_frames_of_others() {
         |from| ledger.post_frame(BOX, from, None, ([0; 16], vec![0; SHORT_FRAME_BYTES]));
     (0..128).for_each(|_| frame(ONE).unwrap());
     assert_eq!(
-        (frame(ONE), frame(Address::V4(2))),
+        (frame(ONE), frame(ClientAddress::V4(2))),
         (Err(Refusal::Limit("sender_frames")), Ok(()))
     );
 }
@@ -201,14 +212,14 @@ fn a_replacement_that_came_after_it_expired_still_ends_the_old_offer() {
     );
 
     world.pass(360 * DAY);
-    ledger.sweep().unwrap();
+    ledger.remove_expired().unwrap();
     assert_eq!(
         take(
             &mut ledger,
             "two",
             offer_for(365 * DAY, "volt.example", "A", 0)
         ),
-        Err(Refusal::Over)
+        Err(Refusal::Ended)
     );
 }
 
@@ -221,7 +232,7 @@ fn a_flooded_box_is_read_after_the_others() {
         ledger
             .post_frame(
                 counter,
-                Address::V4(sender),
+                ClientAddress::V4(sender),
                 None,
                 ([0; 16], vec![0; 1 << 20]),
             )
@@ -230,7 +241,7 @@ fn a_flooded_box_is_read_after_the_others() {
 
     post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
     let mail = ledger
-        .read(&[(counter, String::new()), (BOX, String::new())], ONE)
+        .read_boxes(&[(counter, String::new()), (BOX, String::new())], ONE)
         .unwrap();
     assert_eq!(mail.boxes[0].name, HEXLOWER.encode(&BOX.0));
 }
@@ -238,16 +249,19 @@ fn a_flooded_box_is_read_after_the_others() {
 #[test]
 fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
     let (_, mut ledger, _home) = ledger();
-    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most + 1, START);
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.max + 1, START);
     post(&mut ledger, ONE, &kept(0, &vec![0; 500_000])).unwrap();
     ledger
-        .post_frame(BOX, Address::V4(2), None, ([0; 16], vec![0; 1 << 20]))
+        .post_frame(BOX, ClientAddress::V4(2), None, ([0; 16], vec![0; 1 << 20]))
         .unwrap();
     ledger
-        .post_frame(BOX, Address::V4(3), None, ([1; 16], vec![0; 99]))
+        .post_frame(BOX, ClientAddress::V4(3), None, ([1; 16], vec![0; 99]))
         .unwrap();
     let mut count = || {
-        ledger.read(&[(BOX, String::new())], ONE).unwrap().boxes[0]
+        ledger
+            .read_boxes(&[(BOX, String::new())], ONE)
+            .unwrap()
+            .boxes[0]
             .items
             .len()
     };
@@ -260,7 +274,7 @@ fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
 
 fn bodies(ledger: &mut Ledger) -> Vec<Vec<u8>> {
     ledger
-        .column("SELECT body FROM messages ORDER BY seq", [])
+        .query_column("SELECT body FROM messages ORDER BY seq", [])
         .unwrap()
 }
 
@@ -286,7 +300,7 @@ fn an_address_opens_sixteen_slots_a_day_in_a_box_and_replaces_its_own_freely() {
     );
 
     post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
-    post(&mut ledger, Address::V4(2), &kept(16, b"a")).unwrap();
+    post(&mut ledger, ClientAddress::V4(2), &kept(16, b"a")).unwrap();
     world.pass(DAY);
     post(&mut ledger, ONE, &kept(17, b"a")).unwrap();
 }
@@ -311,7 +325,12 @@ fn a_box_that_is_full_of_large_messages_takes_a_recall() {
 fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_it_out() {
     let (world, mut ledger, _home) = ledger();
     for slot in 0..=u8::MAX {
-        post(&mut ledger, Address::V6(slot.into()), &kept(slot, b"junk")).unwrap();
+        post(
+            &mut ledger,
+            ClientAddress::V6(slot.into()),
+            &kept(slot, b"junk"),
+        )
+        .unwrap();
         if slot % 16 == 15 {
             world.pass(DAY);
         }
@@ -319,12 +338,12 @@ fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_i
 
     post(&mut ledger, ONE, &recall(0)).unwrap();
     assert_eq!(
-        post(&mut ledger, Address::V6(7), &recall(1)),
+        post(&mut ledger, ClientAddress::V6(7), &recall(1)),
         Err(Refusal::Limit("slots_a_box"))
     );
 
     for other in 2..100 {
-        post(&mut ledger, Address::V4(other.into()), &recall(other)).unwrap();
+        post(&mut ledger, ClientAddress::V4(other.into()), &recall(other)).unwrap();
     }
 
     let stored = bodies(&mut ledger);
@@ -335,11 +354,16 @@ fn whoever_fills_a_boxs_slots_over_weeks_gives_way_to_a_recall_and_cannot_push_i
 fn what_the_owner_has_read_gives_way_in_a_full_box() {
     let (_, mut ledger, _home) = ledger();
     for slot in 0..=u8::MAX {
-        post(&mut ledger, Address::V4(slot.into()), &kept(slot, b"a")).unwrap();
+        post(
+            &mut ledger,
+            ClientAddress::V4(slot.into()),
+            &kept(slot, b"a"),
+        )
+        .unwrap();
     }
 
     let next = ledger
-        .read(&[(BOX, String::new())], ONE)
+        .read_boxes(&[(BOX, String::new())], ONE)
         .unwrap()
         .boxes
         .remove(0)
@@ -349,7 +373,7 @@ fn what_the_owner_has_read_gives_way_in_a_full_box() {
         Err(Refusal::Limit("slots_a_box"))
     );
 
-    ledger.read(&[(BOX, next)], ONE).unwrap();
+    ledger.read_boxes(&[(BOX, next)], ONE).unwrap();
     post(&mut ledger, ONE, &recall(0)).unwrap();
     assert!(!bodies(&mut ledger).contains(&kept(0, b"a")));
 }

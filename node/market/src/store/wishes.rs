@@ -7,7 +7,7 @@
 use allod_platform::rng;
 use allod_protocol::{
     model::{
-        market::{BoxName, IntentId},
+        market::{BoxName, WishId},
         time::Timestamp,
     },
     wire::post::Wish,
@@ -17,12 +17,12 @@ use rusqlite::params;
 
 use super::{
     boxes::CLOSING,
-    ledger::{Ledger, millis, timestamp},
+    ledger::{Ledger, from_sql_millis, to_sql_millis},
 };
 use crate::{
-    notice::{Content, Entry},
-    quota::Address,
-    refusal::{Answer, Refusal},
+    notice::{BoardEntry, Content},
+    quota::ClientAddress,
+    refusal::{Refusal, RequestResult},
 };
 
 /// Ends the wishes that a following condition selects.
@@ -35,30 +35,30 @@ impl Ledger {
     pub(crate) fn post_wish(
         &mut self,
         wish: &Wish,
-        entry: &Entry,
+        entry: &BoardEntry,
         body: &[u8],
         owned: BoxName,
-        from: Address,
-    ) -> Answer<()> {
+        from: ClientAddress,
+    ) -> RequestResult<()> {
         let mut boxes = wish.inbox.boxes.iter();
         if !boxes.any(|address| address.market == self.url && address.name == owned) {
             return Err(Refusal::Forbidden);
         }
-        self.check_not_banned(&IntentId::from(entry.id).long())?;
+        self.check_not_banned(&WishId::from(entry.id).long())?;
 
         let state: Option<String> =
-            self.value("SELECT state FROM wishes WHERE id = ?", [entry.id])?;
+            self.query_value("SELECT state FROM wishes WHERE id = ?", [entry.id])?;
         match state.as_deref() {
             Some("waiting" | "released") => return Ok(()),
-            Some(_) => return Err(Refusal::Over),
-            None => self.check_box(owned)?,
+            Some(_) => return Err(Refusal::Ended),
+            None => self.require_box(owned)?,
         }
 
-        if self.number("SELECT count(*) FROM wishes WHERE box = ?", [owned.0])? > 0 {
+        if self.query_number("SELECT count(*) FROM wishes WHERE box = ?", [owned.0])? > 0 {
             return Err(Refusal::Malformed("This box has served another wish."));
         }
 
-        self.check_room()?;
+        self.require_free_space()?;
         self.daily.wishes.charge(from, 1, self.now())?;
         self.daily
             .bytes
@@ -68,28 +68,28 @@ impl Ledger {
             entry.id,
             owned.0,
             entry.board.to_string(),
-            millis(entry.until),
+            to_sql_millis(entry.until),
             body
         ];
-        self.run("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row)?;
+        self.execute("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row)?;
         Ok(())
     }
 
     /// Puts the new wishes and closings on their boards, in a random order.
-    pub(crate) fn release(&mut self) -> Answer<()> {
-        self.run("DELETE FROM boxes WHERE read_day = ?", [CLOSING])?;
+    pub(crate) fn release_round(&mut self) -> RequestResult<()> {
+        self.execute("DELETE FROM boxes WHERE read_day = ?", [CLOSING])?;
 
         let sql = "SELECT id, board, until FROM wishes WHERE state IN ('waiting', 'closing')";
-        let mut due: Vec<([u8; 16], String, i64)> = self.rows(sql, [])?;
+        let mut due: Vec<([u8; 16], String, i64)> = self.query_rows(sql, [])?;
         let mut rng = rng();
         due.sort_by_cached_key(|_| rng.next_u64());
 
         for (id, board, until) in due {
             let body: Option<Vec<u8>> = self
-                .value("SELECT body FROM wishes WHERE id = ?", [id])?
+                .query_value("SELECT body FROM wishes WHERE id = ?", [id])?
                 .flatten();
             let state = if body.is_some() { "released" } else { "closed" };
-            self.run(
+            self.execute(
                 "UPDATE wishes SET state = ?, body = NULL WHERE id = ?",
                 params![state, id],
             )?;
@@ -98,41 +98,48 @@ impl Ledger {
                 Some(body) => Content::Post(body),
                 None => Content::Closing {
                     wish: id,
-                    until: timestamp(until),
+                    until: from_sql_millis(until),
                 },
             };
-            let notice = self.sign(board, content);
-            match self.attempt(|ledger| ledger.take(&notice, &notice.statement.entry()?, None)) {
-                Ok(_) | Err(Refusal::Over | Refusal::Banned | Refusal::Malformed(_)) => {}
+            let notice = self.sign_notice(board, content);
+            match self.with_savepoint(|ledger| {
+                ledger.store_notice(&notice, &notice.statement.to_entry()?, None)
+            }) {
+                Ok(_) | Err(Refusal::Ended | Refusal::Banned | Refusal::Malformed(_)) => {}
                 Err(fault) => return Err(fault),
             }
         }
         Ok(())
     }
 
-    pub(super) fn close_wish_of(&self, name: BoxName) -> Answer<()> {
-        self.run(&format!("{CLOSE} box = ?"), [name.0]).map(drop)
+    pub(super) fn close_wish_by_box(&self, name: BoxName) -> RequestResult<()> {
+        self.execute(&format!("{CLOSE} box = ?"), [name.0])
+            .map(drop)
     }
 
-    pub(super) fn close_wish(&self, id: [u8; 16]) -> Answer<()> {
-        self.run(&format!("{CLOSE} id = ?"), [id]).map(drop)
+    pub(super) fn close_wish(&self, id: [u8; 16]) -> RequestResult<()> {
+        self.execute(&format!("{CLOSE} id = ?"), [id]).map(drop)
     }
 
     /// When the wish with this box and this hash expires. It is refused once a round has published
     /// its closing.
-    pub(super) fn open_until(&self, name: BoxName, hash: &[u8; 32]) -> Answer<Timestamp> {
+    pub(super) fn open_wish_expiry(
+        &self,
+        name: BoxName,
+        hash: &[u8; 32],
+    ) -> RequestResult<Timestamp> {
         let sql = "SELECT until, state != 'closed' FROM wishes WHERE id = ? AND box = ?";
-        let row: Option<(i64, bool)> = self.rows(sql, params![&hash[..16], name.0])?.pop();
+        let row: Option<(i64, bool)> = self.query_rows(sql, params![&hash[..16], name.0])?.pop();
         let Some((until, is_open)) = row else {
-            self.check_box(name)?;
+            self.require_box(name)?;
             return Err(Refusal::Malformed("This box is not that wish's."));
         };
 
-        let until = timestamp(until);
+        let until = from_sql_millis(until);
         if is_open && until > self.now() {
             Ok(until)
         } else {
-            Err(Refusal::Over)
+            Err(Refusal::Ended)
         }
     }
 }

@@ -93,7 +93,7 @@ async fn a_backup_lasts_396_days() {
 #[tokio::test]
 async fn one_address_stores_a_limited_number_and_size_of_backups_each_day() {
     let market = Arc::<World>::default().market("one").await;
-    for number in 0..=BACKUPS_A_DAY.most {
+    for number in 0..=BACKUPS_A_DAY.max {
         let said = backup(
             &market,
             "PUT",
@@ -104,7 +104,7 @@ async fn one_address_stores_a_limited_number_and_size_of_backups_each_day() {
         .await;
         assert_eq!(
             said.err(),
-            (number == BACKUPS_A_DAY.most).then(|| BACKUPS_A_DAY.name.to_owned())
+            (number == BACKUPS_A_DAY.max).then(|| BACKUPS_A_DAY.name.to_owned())
         );
     }
 

@@ -218,7 +218,7 @@ async fn nobody_can_aim_the_market_at_a_site() {
     let world = Arc::<World>::default();
     let market = world.market("one").await;
     let denied = async |domain: String| {
-        locked(&world.sites).insert(domain.clone(), Found::NotNamed);
+        locked(&world.sites).insert(domain.clone(), CheckResult::NotNamed);
         market.offer(&offer(&domain, "Night", 0)).await
     };
     for number in (0..10).chain(0..10) {
@@ -312,8 +312,8 @@ async fn a_seller_is_checked_again_and_loses_its_offers_when_denied_or_silent_fo
     assert_eq!(locked(&world.fetches).len(), 3);
 
     let answers = [
-        ("denied.example".to_owned(), Found::NotNamed),
-        ("silent.example".to_owned(), Found::NoAnswer),
+        ("denied.example".to_owned(), CheckResult::NotNamed),
+        ("silent.example".to_owned(), CheckResult::NoAnswer),
     ];
     locked(&world.sites).extend(answers);
     world.pass(DAY);
@@ -342,9 +342,9 @@ async fn a_ban_takes_hold_while_the_market_serves() {
     let mut operator = market.operator();
     let cursor = market.page(OFFERS, "").await.next;
     let domain = Ban::Domain("volt.example".to_owned());
-    let wish_id = allod_protocol::model::market::IntentId::from(Post::id(&wished));
+    let wish_id = allod_protocol::model::market::WishId::from(Post::id(&wished));
     assert_eq!(
-        operator.wishes_beginning(&wish_id.short()).unwrap(),
+        operator.find_wishes_by_prefix(&wish_id.short()).unwrap(),
         [wish_id]
     );
     assert_eq!(
@@ -361,7 +361,7 @@ async fn a_ban_takes_hold_while_the_market_serves() {
         market.wish(&secret(1), &wished, HOME).await,
         refused("banned")
     );
-    assert!(operator.lift(&domain).unwrap());
+    assert!(operator.lift_ban(&domain).unwrap());
     market.offer(&bad).await.unwrap();
     market.shows(OFFERS, &[&bad, &good]).await;
 }

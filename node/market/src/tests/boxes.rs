@@ -408,14 +408,14 @@ async fn one_address_calls_and_pairs_at_a_box_only_so_often_and_others_still_can
             .encode(),
         )
     });
-    for _ in 0..SHORT_FRAMES_A_MINUTE.most {
+    for _ in 0..SHORT_FRAMES_A_MINUTE.max {
         market.post(&counter, &ping, HOME).await.unwrap();
     }
     assert_eq!(
         market.post(&counter, &ping, HOME).await,
         refused("short_frames_a_minute")
     );
-    for _ in 0..PAIRING_FRAMES_A_DAY.most {
+    for _ in 0..PAIRING_FRAMES_A_DAY.max {
         world.pass(Duration::from_secs(60));
         market.post(&counter, &fetch, HOME).await.unwrap();
     }
@@ -447,7 +447,7 @@ async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
     );
     assert!(locked(&world.fetches).is_empty());
 
-    locked(&world.sites).insert("fake.example".to_owned(), Found::NotNamed);
+    locked(&world.sites).insert("fake.example".to_owned(), CheckResult::NotNamed);
     assert_eq!(
         market
             .post(&mine, &quote("fake.example", &wished, 0), HOME)
@@ -545,7 +545,7 @@ async fn a_wishs_box_answers_strangers_the_same_until_the_round_tells_of_the_clo
     probe(1).await;
     assert_eq!(
         market.mail(&mine, "", 0).await,
-        Mail {
+        ReadResponse {
             boxes: Vec::new(),
             missing: vec![name(&mine)]
         }
@@ -656,7 +656,7 @@ async fn a_home_serves_one_market_of_one_address_and_is_not_a_persons() {
             ..config.clone()
         })
         .await,
-        MarketError::NodesHome
+        MarketError::NodeHome
     ));
     assert!(Operator::is_gossiping(&config.home));
 

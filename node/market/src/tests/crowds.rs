@@ -78,7 +78,7 @@ async fn a_stranger_with_a_whole_48_stops_nobodys_posts_or_reads() {
     }
 
     // Those beyond his part are answered at once, and not refused.
-    let most = WATCHED_BOXES.most / NETWORK_SHARES / u64::from(BOXES);
+    let most = WATCHED_BOXES.max / NETWORK_SHARES / u64::from(BOXES);
     until("his reads", async || {
         metric(&market, "waits_cut_short_total").await >= READS - most
     })

@@ -119,7 +119,7 @@ async fn what_could_not_be_checked_holds_up_nothing_and_comes_later() {
     }
 
     one.stop().await;
-    locked(&world.sites).insert("silent.example".to_owned(), Found::NoAnswer);
+    locked(&world.sites).insert("silent.example".to_owned(), CheckResult::NoAnswer);
     link(&two, &three).await;
     three.shows(OFFERS, &[&near]).await;
     one.start().await;
@@ -151,13 +151,13 @@ async fn a_market_carries_only_its_boards_and_nothing_of_a_banned_origin() {
     assert_eq!(locked(&world.fetches).len(), 1);
 
     two.stop().await;
-    two.config.carried = Carried::default();
+    two.config.carried = BoardFilter::default();
     two.start().await;
     two.offer(&own).await.unwrap();
     two.shows(OFFERS, &[&night, &own]).await;
     assert_eq!(two.operator().ban(&Ban::Origin(url("one"))).unwrap(), 1);
     assert_eq!(two.board(OFFERS).await, std::slice::from_ref(&own));
-    assert!(two.operator().lift(&Ban::Origin(url("one"))).unwrap());
+    assert!(two.operator().lift_ban(&Ban::Origin(url("one"))).unwrap());
     two.shows(OFFERS, &[&night, &own]).await;
 }
 

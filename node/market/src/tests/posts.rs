@@ -12,7 +12,9 @@ use allod_protocol::{
     },
     wire::{
         offer::{Offer, Price},
-        post::{Envelope, Inbox, Need, Post, Quote, Seller, SignedOffer, Wish, Withdrawal},
+        post::{
+            Envelope, Inbox, Need, Post, Quote, SellerSignature, SignedOffer, Wish, Withdrawal,
+        },
     },
 };
 
@@ -93,7 +95,11 @@ pub(crate) fn offer_for(valid: Duration, domain: &str, name: &str, issued_s: u64
     };
     let inbox = inbox(0, &["one"]);
     let wish = None;
-    let seller = seller(domain, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish));
+    let seller = seller(
+        domain,
+        SignedOffer::SIGNATURE_DOMAIN,
+        &(&offer, &inbox, &wish),
+    );
 
     Post::Offer(Box::new(SignedOffer {
         offer,
@@ -112,7 +118,7 @@ pub(crate) fn withdrawal(domain: &str, name: &str, at_s: u64) -> Vec<u8> {
     let until = START.after(31 * DAY);
     let seller = seller(
         domain,
-        Withdrawal::SIGNED_AS,
+        Withdrawal::SIGNATURE_DOMAIN,
         &(&name, category, &countries, at, until),
     );
 
@@ -130,7 +136,7 @@ pub(crate) fn withdrawal(domain: &str, name: &str, at_s: u64) -> Vec<u8> {
 pub(crate) fn quote(domain: &str, wish: &[u8], number: usize) -> Vec<u8> {
     let wish = Post::hash(wish);
     let envelope = envelope(number);
-    let seller = seller(domain, Quote::SIGNED_AS, &(&wish, &envelope));
+    let seller = seller(domain, Quote::SIGNATURE_DOMAIN, &(&wish, &envelope));
     Post::Quote(Quote {
         wish,
         envelope,
@@ -141,17 +147,17 @@ pub(crate) fn quote(domain: &str, wish: &[u8], number: usize) -> Vec<u8> {
 
 /// A withdrawal in a domain's name, under a key that is not the domain's.
 pub(crate) fn forgery(domain: &str, number: usize) -> Vec<u8> {
-    let Ok(Post::Withdrawal(mut it)) = Post::read(&withdrawal(domain, "Night", 0)) else {
+    let Ok(Post::Withdrawal(mut it)) = Post::decode(&withdrawal(domain, "Night", 0)) else {
         panic!("no withdrawal")
     };
 
-    let statement = Seller::statement(
+    let statement = SellerSignature::statement(
         domain,
         &(&it.name, it.category, &it.countries, it.at, it.until),
     );
     let key = key(&number.to_string());
     it.seller.key = key.public().to_bytes();
-    it.seller.signature = key.sign(Withdrawal::SIGNED_AS, &statement).to_vec();
+    it.seller.signature = key.sign(Withdrawal::SIGNATURE_DOMAIN, &statement).to_vec();
     Post::Withdrawal(it).encode()
 }
 
@@ -189,11 +195,11 @@ fn envelope(number: usize) -> Envelope {
     }
 }
 
-fn seller(domain: &str, signed_as: &'static str, parts: &impl serde::Serialize) -> Seller {
+fn seller(domain: &str, signed_as: &'static str, parts: &impl serde::Serialize) -> SellerSignature {
     let signature = key(domain)
-        .sign(signed_as, &Seller::statement(domain, parts))
+        .sign(signed_as, &SellerSignature::statement(domain, parts))
         .to_vec();
-    Seller {
+    SellerSignature {
         domain: domain.to_owned(),
         key: key(domain).public().to_bytes(),
         signature,

@@ -24,7 +24,7 @@ fn notices() -> Vec<(&'static str, Vec<u8>, bool)> {
             board,
             content,
         }
-        .signed(&key("one"))
+        .sign(&key("one"))
     };
     let body = posts::wish(1, &["one"]);
     let closing = Content::Closing {

@@ -11,44 +11,44 @@ use serde_json::{Value, json};
 
 /// A tool's error: its code, what happened, and what to try.
 #[derive(Clone, Copy)]
-pub struct Denied(pub Code, pub &'static str, pub &'static str);
+pub struct ToolError(pub Code, pub &'static str, pub &'static str);
 
 const ASK_AGAIN: &str = "Go on without it, or call ask if the person's task needs it.";
-pub const NOT_RUNNING: Denied = Denied(
+pub const NOT_RUNNING: ToolError = ToolError(
     Code::NotRunning,
     "Allod is not running, or this assistant is no longer connected.",
     "Tell the person to open Allod.",
 );
-const FAILED: Denied = Denied(
+const FAILED: ToolError = ToolError(
     Code::Failed,
     "Allod could not do this.",
     "Tell the person to look at Allod.",
 );
-pub const BAD_ARGUMENTS: Denied = Denied(
+pub const BAD_ARGUMENTS: ToolError = ToolError(
     Code::Usage,
     "These arguments do not fit this tool.",
     "Follow the tool's input schema, with its limits.",
 );
-pub const BAD_FIELDS: Denied = Denied(
+pub const BAD_FIELDS: ToolError = ToolError(
     Code::Usage,
     "Name 1 to 20 fields, each by its exact path. There are no wildcards.",
     "Write kind/id/field, such as contact/me/city. For payments, ask for \
     summary/payments/regular, summary/payments/months or summary/payments/month_YYYY_MM.",
 );
-pub const TOO_MANY: Denied = Denied(
+pub const TOO_MANY: ToolError = ToolError(
     Code::Conflict,
     "You have asked or read too often.",
     "Use what you have, or try again in an hour.",
 );
 
-impl Denied {
-    pub fn json(self) -> Value {
+impl ToolError {
+    pub fn to_json(self) -> Value {
         let Self(code, message, advice) = self;
         json!({ "code": code.as_str(), "message": message, "try": advice })
     }
 }
 
-impl From<Failure> for Denied {
+impl From<Failure> for ToolError {
     fn from(Failure { id, code, .. }: Failure) -> Self {
         match (id, code) {
             ("too-many-reads" | "too-many-asks", _) => TOO_MANY,
@@ -92,14 +92,18 @@ impl From<Failure> for Denied {
     }
 }
 
-impl From<serde_json::Error> for Denied {
+impl From<serde_json::Error> for ToolError {
     fn from(_: serde_json::Error) -> Self {
         BAD_ARGUMENTS
     }
 }
 
-impl IntoResponse for Denied {
+impl IntoResponse for ToolError {
     fn into_response(self) -> Response {
-        (StatusCode::FORBIDDEN, Json(json!({ "error": self.json() }))).into_response()
+        (
+            StatusCode::FORBIDDEN,
+            Json(json!({ "error": self.to_json() })),
+        )
+            .into_response()
     }
 }

@@ -12,15 +12,15 @@ pub const REASON_MAX_CHARS: usize = 200;
 pub const VALUE_MAX_CHARS: usize = 2_000;
 
 /// Returns the text on one line, without characters that a model reads but a person cannot see.
-pub fn visible(text: &str) -> String {
+pub fn visible_text(text: &str) -> String {
     let is_hidden =
-        |c| allod_protocol::peer::petname::is_unseen(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
+        |c| allod_protocol::peer::petname::is_invisible(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
     plain(text).replace(is_hidden, "")
 }
 
 /// Formats a value as an assistant receives it. The person previews the same text.
-pub fn handed(value: &Value) -> String {
-    let text = visible(&allod_api::value_text(value));
+pub fn value_for_assistant(value: &Value) -> String {
+    let text = visible_text(&allod_api::value_text(value));
     if text.chars().count() <= VALUE_MAX_CHARS {
         return text;
     }

@@ -15,19 +15,19 @@ use crate::{Messages, locale::Locale, plain};
 const FIGURE_MAX: u32 = 1_000_000;
 
 /// Parses a decimal of an answer. Anything else counts as zero.
-pub fn number(text: &str) -> Decimal {
+pub fn parse_number(text: &str) -> Decimal {
     text.parse().unwrap_or_default()
 }
 
 /// Reads a day's figure, unless it is negative or too large.
-pub fn plausible(text: &str) -> Option<Decimal> {
+pub fn parse_plausible(text: &str) -> Option<Decimal> {
     text.parse()
         .ok()
         .filter(|value| (Decimal::ZERO..FIGURE_MAX.into()).contains(value))
 }
 
 /// Parses a date of an answer. Anything else gives the default date.
-pub fn day(text: &str) -> Date {
+pub fn parse_day(text: &str) -> Date {
     text.parse().unwrap_or_default()
 }
 
@@ -45,7 +45,7 @@ pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
 
 /// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`. Hours
 /// are written with their minutes.
-pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
+pub fn format_quantity(locale: &Locale, amount: Decimal, unit: &str) -> String {
     if unit == "h" && amount >= Decimal::ZERO {
         let minutes = share(amount, Decimal::ONE, 60);
         return format!("{}\u{a0}h\u{a0}{:02}\u{a0}min", minutes / 60, minutes % 60);
@@ -68,13 +68,13 @@ pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
 }
 
 /// Joins the two texts that a bank gives a payment.
-pub fn label([counterparty, description]: [String; 2]) -> String {
+pub fn payment_label([counterparty, description]: [String; 2]) -> String {
     let joined = if description.contains(&counterparty) {
         description
     } else {
         format!("{counterparty} {description}")
     };
-    row::label(joined.trim()).to_owned()
+    row::truncate_label(joined.trim()).to_owned()
 }
 
 /// The name of a category, or of what a meter counts.
@@ -90,7 +90,7 @@ pub fn month_name(locale: &Locale, list: &str, day: Date) -> String {
 }
 
 /// Formats a month, such as `December 2026`.
-pub fn month(locale: &Locale, day: Date) -> String {
+pub fn format_month(locale: &Locale, day: Date) -> String {
     format!("{} {}", month_name(locale, "page-months", day), day.year())
 }
 
@@ -131,14 +131,14 @@ impl<'s> Series<'s> {
     }
 
     pub fn total(&self) -> Decimal {
-        self.sums.iter().map(|sum| number(&sum.value)).sum()
+        self.sums.iter().map(|sum| parse_number(&sum.value)).sum()
     }
 
     /// The first day of the last period.
-    pub fn last(&self) -> Date {
+    pub fn last_period_start(&self) -> Date {
         self.sums
             .last()
-            .map(|sum| day(&sum.from))
+            .map(|sum| parse_day(&sum.from))
             .unwrap_or_default()
     }
 
@@ -146,16 +146,16 @@ impl<'s> Series<'s> {
     pub fn periods(&self) -> BTreeMap<Date, Decimal> {
         let mut periods = BTreeMap::new();
         for sum in &self.sums {
-            *periods.entry(day(&sum.from)).or_default() += number(&sum.value);
+            *periods.entry(parse_day(&sum.from)).or_default() += parse_number(&sum.value);
         }
         periods
     }
 
     /// The total of each group from a day on, the largest first.
     pub fn groups(&self, since: Date) -> Vec<(&'s str, Decimal)> {
-        let later = self.sums.iter().filter(|sum| day(&sum.from) >= since);
+        let later = self.sums.iter().filter(|sum| parse_day(&sum.from) >= since);
         let totals = later
-            .map(|sum| (sum.group.as_str(), number(&sum.value)))
+            .map(|sum| (sum.group.as_str(), parse_number(&sum.value)))
             .into_grouping_map()
             .sum();
         totals
@@ -167,9 +167,9 @@ impl<'s> Series<'s> {
 
 /// The day of a contract's next payment. A day that has passed is named as such, since the
 /// statements may be old.
-pub fn expected(locale: &Locale, contract: &ContractJson) -> String {
-    let text = locale.date_text(day(&contract.to));
-    if day(&contract.to) < locale.day_ahead(0) {
+pub fn next_payment_text(locale: &Locale, contract: &ContractJson) -> String {
+    let text = locale.date_text(parse_day(&contract.to));
+    if parse_day(&contract.to) < locale.day_ahead(0) {
         locale.text(msg!("insights-was-expected", day = text))
     } else {
         text
@@ -178,7 +178,7 @@ pub fn expected(locale: &Locale, contract: &ContractJson) -> String {
 
 /// The screen of a contract's payments.
 pub fn payments_url(contract: &ContractJson) -> Url {
-    Url::new("/payments").with("contract", &contract.record)
+    Url::new("/payments").with_param("contract", &contract.record)
 }
 
 /// What tells a contract from the payee's others: its name, or else its price. An only contract
@@ -190,7 +190,7 @@ pub fn own_name(locale: &Locale, contract: &ContractJson) -> Option<String> {
 
     // Only a contract that has siblings has a label.
     contract.label.as_ref()?;
-    let amount = locale.money(number(&contract.value), &contract.unit);
+    let amount = locale.money(parse_number(&contract.value), &contract.unit);
     Some(locale.text(msg!("contracts-by-price", amount)))
 }
 
@@ -204,7 +204,7 @@ pub fn full_name(locale: &Locale, contract: &ContractJson) -> String {
 
 /// Formats the price, such as `€26.99 a month`.
 pub fn price(locale: &Locale, contract: &ContractJson) -> String {
-    let amount = locale.money(number(&contract.value), &contract.unit);
+    let amount = locale.money(parse_number(&contract.value), &contract.unit);
     locale.text(match contract.months {
         0 => msg!("insights-price-weeks", amount, weeks = contract.weeks),
         1 if contract.per_year < 12 => {
@@ -218,7 +218,7 @@ pub fn price(locale: &Locale, contract: &ContractJson) -> String {
 pub fn renews_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
     contract.is_running()
         && contract.months >= 3
-        && (0..=days).contains(&days_between(locale.day_ahead(0), day(&contract.to)))
+        && (0..=days).contains(&days_between(locale.day_ahead(0), parse_day(&contract.to)))
 }
 
 /// Whether a running contract's price went up in the last `days`.
@@ -227,15 +227,15 @@ pub fn rose_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool 
         && contract
             .since
             .as_ref()
-            .is_some_and(|since| day(since) >= locale.day_ahead(-days))
+            .is_some_and(|since| parse_day(since) >= locale.day_ahead(-days))
 }
 
 /// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it.
 /// Returns `None` without an earlier year.
 pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)> {
-    let value = number(&meter.value);
-    let before = number(&meter.before);
-    let year = day(&meter.last).year();
+    let value = parse_number(&meter.value);
+    let before = parse_number(&meter.before);
+    let year = parse_day(&meter.last).year();
     if before <= Decimal::ZERO {
         return None;
     }
@@ -251,8 +251,8 @@ pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)
 
     let line = msg!(
         "insights-against-line",
-        amount = measure(locale, value, &meter.unit),
-        before = measure(locale, before, &meter.unit),
+        amount = format_quantity(locale, value, &meter.unit),
+        before = format_quantity(locale, before, &meter.unit),
         year = year.to_string(),
         days = meter.days
     );
@@ -260,34 +260,34 @@ pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)
 }
 
 /// Returns a text such as "Up from €23.99 to €26.99 a month since 5 January."
-pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
+pub fn price_rise_text(locale: &Locale, contract: &ContractJson) -> Option<String> {
     Some(locale.text(msg!(
         "insights-dearer-why",
         price = price(locale, contract),
-        day = locale.date_text(day(contract.since.as_ref()?)),
-        before = locale.money(number(contract.before.as_ref()?), &contract.unit)
+        day = locale.date_text(parse_day(contract.since.as_ref()?)),
+        before = locale.money(parse_number(contract.before.as_ref()?), &contract.unit)
     )))
 }
 
 /// Says that a payment followed a cancellation, if one did.
-pub fn warning(locale: &Locale, cancelled: &CancelledJson) -> Option<String> {
+pub fn late_debit_warning(locale: &Locale, cancelled: &CancelledJson) -> Option<String> {
     let debit = cancelled.debit.as_ref()?;
     let id = if cancelled.last_day.is_some() {
         "insights-debit-late"
     } else {
         "insights-debit-since"
     };
-    let amount = locale.money(number(&debit.amount), &debit.currency);
+    let amount = locale.money(parse_number(&debit.amount), &debit.currency);
     Some(locale.text(msg!(
         id,
         name = &cancelled.company,
         amount,
-        day = locale.date_text(day(&debit.date))
+        day = locale.date_text(parse_day(&debit.date))
     )))
 }
 
 /// Returns a text such as "12 payments and one refund".
-pub fn counted(locale: &Locale, total: &PaymentsTotalJson) -> String {
+pub fn count_text(locale: &Locale, total: &PaymentsTotalJson) -> String {
     locale.text(msg!(
         "payments-counted",
         count = total.count,
@@ -309,25 +309,26 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
         (KIND, "pulse") => ("pulse", "mean", "bpm"),
         _ => return None,
     };
-    let value = plausible(&text(field))?;
+    let value = parse_plausible(&text(field))?;
     if kind == KIND && text("unit") != unit {
         return None;
     }
 
     let day = locale.date_text(text("date").parse().ok()?);
-    let amount = measure(locale, value, unit);
+    let amount = format_quantity(locale, value, unit);
     Some(locale.text(msg!("insights-day-title", day, group, amount)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Lang, insights::period::used};
+    use crate::{Lang, insights::period::usage_sentence};
 
     #[test]
     fn the_running_month_is_told_as_unfinished() {
         let locale = Locale::new(Lang::English);
-        let said = |days| used(&locale, "steps", "9 steps".into(), locale.day_ahead(days));
+        let said =
+            |days| usage_sentence(&locale, "steps", "9 steps".into(), locale.day_ahead(days));
         assert!(said(0).starts_with("You’ve walked 9 steps so far in "));
         assert!(said(-31).starts_with("You walked 9 steps in "));
     }

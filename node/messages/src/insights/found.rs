@@ -7,24 +7,24 @@ use allod_api::ContractJson;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
-use super::figures::{rise, rose_within};
+use super::figures::{price_rise_text, rose_within};
 use crate::locale::Locale;
 
 /// The most expensive contracts that are named.
-pub const NAMED: usize = 8;
+pub const NAMED_MAX: usize = 8;
 /// A higher price is mentioned for this many days.
 pub const RISE_DAYS: i64 = 365;
 
 /// The contracts of some payments. There is at least one.
-pub struct Found<'c> {
+pub struct ContractSummary<'c> {
     pub locale: &'c Locale,
     /// By currency, and then the most expensive first.
     pub contracts: Vec<&'c ContractJson>,
 }
 
-impl<'c> Found<'c> {
+impl<'c> ContractSummary<'c> {
     /// Summarises the contracts that still run. Returns `None` if there are none.
-    pub fn of(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
+    pub fn new(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
         let mut contracts: Vec<_> = contracts
             .iter()
             .filter(|contract| contract.is_running())
@@ -36,7 +36,7 @@ impl<'c> Found<'c> {
     }
 
     /// What they cost a month, in each currency.
-    pub fn monthly(&self) -> String {
+    pub fn monthly_cost(&self) -> String {
         let total = |same_currency: &[&ContractJson]| {
             let yearly: Decimal = same_currency
                 .iter()
@@ -60,26 +60,26 @@ impl<'c> Found<'c> {
         self.locale.text(msg!(
             "insights-found",
             count = self.contracts.len(),
-            amount = self.monthly()
+            amount = self.monthly_cost()
         ))
     }
 
     /// Those whose price rose, the latest first, each with the sentence that says so.
-    pub fn risen(&self) -> Vec<(&'c ContractJson, String)> {
+    pub fn price_rises(&self) -> Vec<(&'c ContractJson, String)> {
         let risen = self
             .contracts
             .iter()
             .filter(|contract| rose_within(self.locale, contract, RISE_DAYS));
         let latest = risen.sorted_by_key(|contract| Reverse(&contract.since));
         latest
-            .filter_map(|contract| Some((*contract, rise(self.locale, contract)?)))
-            .take(NAMED)
+            .filter_map(|contract| Some((*contract, price_rise_text(self.locale, contract)?)))
+            .take(NAMED_MAX)
             .collect()
     }
 
     /// Says how many contracts are not named, if there are any.
-    pub fn others(&self) -> Option<String> {
-        let count = self.contracts.len().saturating_sub(NAMED);
+    pub fn unnamed_text(&self) -> Option<String> {
+        let count = self.contracts.len().saturating_sub(NAMED_MAX);
         if count == 0 {
             return None;
         }

@@ -4,7 +4,7 @@ use allod_api::{ListPayments, ListSums, NO_CURRENCY, SumJson, Url};
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
-use super::figures::{day, group_name, month, months_before};
+use super::figures::{format_month, group_name, months_before, parse_day};
 use crate::{letter_format::long_date, locale::Locale};
 
 /// A span of days, both ends included. An end that is `None` is open.
@@ -32,8 +32,8 @@ impl Period {
         Self::between(day.first_of_year(), day.last_of_year())
     }
 
-    pub fn of(sum: &SumJson) -> Self {
-        Self::between(day(&sum.from), day(&sum.to))
+    pub fn from_sum(sum: &SumJson) -> Self {
+        Self::between(parse_day(&sum.from), parse_day(&sum.to))
     }
 
     pub fn contains(self, day: Date) -> bool {
@@ -54,14 +54,14 @@ impl Period {
     /// Its name, such as `December 2026` or `2026`, if it is a month or a year.
     pub fn name(self, locale: &Locale) -> Option<String> {
         match self.since? {
-            first if self == Self::month(first) => Some(month(locale, first)),
+            first if self == Self::month(first) => Some(format_month(locale, first)),
             first if self == Self::year(first) => Some(first.year().to_string()),
             _ => None,
         }
     }
 
     /// The end of a sentence about it, such as "in December 2026".
-    pub fn words(self, locale: &Locale) -> String {
+    pub fn when_text(self, locale: &Locale) -> String {
         let date_text = |day| long_date(day, locale.lang());
         match (self.name(locale), self.since, self.until) {
             (Some(name), ..) => locale.text(msg!("insights-when-in", name)),
@@ -90,15 +90,15 @@ impl Period {
 
     /// Returns a title such as "You have walked 900 steps so far in December 2026", if it is still
     /// running.
-    pub fn so_far(self, locale: &Locale, group: &str, amount: &str) -> Option<String> {
+    pub fn so_far_title(self, locale: &Locale, group: &str, amount: &str) -> Option<String> {
         let what = group_name(locale, group);
-        let when = self.words(locale);
+        let when = self.when_text(locale);
         self.is_running(locale)
             .then(|| locale.text(msg!("insights-used-so-far", group, what, amount, when)))
     }
 
     /// Returns a title such as "You spent €12.00 in December 2026". `figure` has no sign.
-    pub fn spent(self, locale: &Locale, figure: Markup, is_negative: bool) -> Markup {
+    pub fn spending_title(self, locale: &Locale, figure: Markup, is_negative: bool) -> Markup {
         let id = if is_negative {
             "insights-got-back"
         } else if self.is_running(locale) {
@@ -106,7 +106,7 @@ impl Period {
         } else {
             "insights-spent"
         };
-        locale.say(msg!(id, amount = figure, when = self.words(locale)))
+        locale.say(msg!(id, amount = figure, when = self.when_text(locale)))
     }
 
     /// The request for its sums.
@@ -124,31 +124,32 @@ impl Period {
     }
 
     /// Adds its first and last day to an address.
-    pub fn on(self, url: Url) -> Url {
-        url.with_some("since", day_text(self.since).as_deref())
-            .with_some("until", day_text(self.until).as_deref())
+    pub fn add_to_url(self, url: Url) -> Url {
+        url.with_optional_param("since", day_text(self.since).as_deref())
+            .with_optional_param("until", day_text(self.until).as_deref())
     }
 
     /// Insights of this month or year, or else of the newest month.
-    pub fn insights(self) -> Url {
+    pub fn insights_url(self) -> Url {
         let url = Url::new("/insights");
         match self.since {
             Some(day) if self == Self::month(day) => {
-                url.with("month", &format!("{}-{:02}", day.year(), day.month()))
+                url.with_param("month", &format!("{}-{:02}", day.year(), day.month()))
             }
-            Some(day) if self == Self::year(day) => url.with("year", &day.year().to_string()),
+            Some(day) if self == Self::year(day) => url.with_param("year", &day.year().to_string()),
             _ => url,
         }
     }
 
     /// The screen of its spending in one currency. `category` or `payee` may be added.
-    pub fn payments(self, currency: &str) -> Url {
+    pub fn payments_url(self, currency: &str) -> Url {
         let currency = if currency.is_empty() {
             NO_CURRENCY
         } else {
             currency
         };
-        self.on(Url::new("/payments")).with("currency", currency)
+        self.add_to_url(Url::new("/payments"))
+            .with_param("currency", currency)
     }
 }
 
@@ -157,16 +158,16 @@ fn day_text(day: Option<Date>) -> Option<String> {
 }
 
 /// Renders a figure as a link to its payments.
-pub fn opens(payments: &Url, figure: impl Render) -> Markup {
+pub fn payments_link(payments: &Url, figure: impl Render) -> Markup {
     html! { a.figure href=(payments.as_str()) { (figure) } }
 }
 
 /// Returns a sentence such as "You used 212 kWh of electricity in December 2026".
-pub fn used(locale: &Locale, group: &str, amount: String, day: Date) -> String {
-    if let Some(so_far) = Period::month(day).so_far(locale, group, &amount) {
+pub fn usage_sentence(locale: &Locale, group: &str, amount: String, day: Date) -> String {
+    if let Some(so_far) = Period::month(day).so_far_title(locale, group, &amount) {
         return so_far;
     }
     let what = group_name(locale, group);
-    let month = month(locale, day);
+    let month = format_month(locale, day);
     locale.text(msg!("insights-used", group, what, amount, month))
 }

@@ -31,8 +31,8 @@ const IDENTITY: SystemInfo<'static> = SystemInfo {
 const WIDTH: f32 = 595.0;
 const HEIGHT: f32 = 842.0;
 const MARGIN: f32 = 62.0;
-const SIZE: f32 = 9.5;
-const LINE: f32 = 13.0;
+const FONT_SIZE: f32 = 9.5;
+const LINE_HEIGHT: f32 = 13.0;
 /// The recipient shows through an envelope's right-hand window, 110 mm from the left and 52 mm from
 /// the top.
 const WINDOW_LEFT: f32 = 312.0;
@@ -50,7 +50,7 @@ fn glyph(letter: char) -> Option<GlyphId> {
 }
 
 /// The characters of a text that can't be printed.
-pub fn missing(text: &str) -> String {
+pub fn unprintable_characters(text: &str) -> String {
     let unprintable = text
         .nfc()
         .filter(|letter| !letter.is_whitespace() && glyph(*letter).is_none());
@@ -83,10 +83,10 @@ fn advance(letter: char) -> f32 {
 
 /// Splits off what fits into one line. It breaks at a space, or inside a word that is longer than
 /// the line.
-fn first_line(text: &str, max_width: f32) -> (&str, &str) {
+fn split_first_line(text: &str, max_width: f32) -> (&str, &str) {
     let mut width = 0.0;
     for (index, letter) in text.char_indices() {
-        width += advance(letter) * SIZE / 1000.0;
+        width += advance(letter) * FONT_SIZE / 1000.0;
         if width > max_width {
             let (line, rest) = text.split_at(text[..index].rfind(' ').unwrap_or(index));
             return (line, rest.trim_start());
@@ -97,7 +97,7 @@ fn first_line(text: &str, max_width: f32) -> (&str, &str) {
 
 /// The pages that are laid out so far.
 #[derive(Default)]
-struct Sheets {
+struct Layout {
     pages: Vec<Content>,
     /// The vertical position of the next line.
     y: f32,
@@ -107,51 +107,51 @@ struct Sheets {
     glyphs: BTreeMap<u16, char>,
 }
 
-impl Sheets {
-    fn letter(&mut self, letter: &Letter) {
+impl Layout {
+    fn add_letter(&mut self, letter: &Letter) {
         let regular = TextRenderingMode::Fill;
-        self.turn();
+        self.new_page();
         for line in &letter.from {
-            self.paragraph(line, MARGIN, regular);
+            self.add_paragraph(line, MARGIN, regular);
         }
 
         self.y = self.y.min(WINDOW_TOP);
         for line in &letter.to {
-            self.paragraph(line, WINDOW_LEFT, regular);
+            self.add_paragraph(line, WINDOW_LEFT, regular);
         }
-        self.y -= 2.0 * LINE;
-        self.paragraph(&letter.dated, WINDOW_LEFT, regular);
-        self.y -= LINE;
+        self.y -= 2.0 * LINE_HEIGHT;
+        self.add_paragraph(&letter.dated, WINDOW_LEFT, regular);
+        self.y -= LINE_HEIGHT;
 
         // An outline makes the subject bold without a second font.
-        self.paragraph(&letter.subject, MARGIN, TextRenderingMode::FillStroke);
+        self.add_paragraph(&letter.subject, MARGIN, TextRenderingMode::FillStroke);
         let mut paragraphs = letter.paragraphs().peekable();
         while let Some(lines) = paragraphs.next() {
-            self.y -= LINE / 2.0;
+            self.y -= LINE_HEIGHT / 2.0;
             // The signature stays with the closing.
-            if paragraphs.peek().is_none() && self.y < MARGIN + 3.0 * LINE {
-                self.turn();
+            if paragraphs.peek().is_none() && self.y < MARGIN + 3.0 * LINE_HEIGHT {
+                self.new_page();
             }
             for line in lines {
-                self.paragraph(line, MARGIN, regular);
+                self.add_paragraph(line, MARGIN, regular);
             }
         }
 
-        self.y -= 2.0 * LINE;
-        self.paragraph(&letter.name, MARGIN, regular);
+        self.y -= 2.0 * LINE_HEIGHT;
+        self.add_paragraph(&letter.name, MARGIN, regular);
     }
 
-    fn turn(&mut self) {
+    fn new_page(&mut self) {
         self.pages.push(Content::new());
         self.y = HEIGHT - MARGIN;
     }
 
     /// Writes a text from `left` to the right margin, on as many lines as it needs. The further
     /// lines of a list item are indented.
-    fn paragraph(&mut self, text: &str, left: f32, mode: TextRenderingMode) {
+    fn add_paragraph(&mut self, text: &str, left: f32, mode: TextRenderingMode) {
         let text = printable(text);
         let indent = if text.starts_with("– ") {
-            (advance('–') + advance(' ')) * SIZE / 1000.0
+            (advance('–') + advance(' ')) * FONT_SIZE / 1000.0
         } else {
             0.0
         };
@@ -160,10 +160,10 @@ impl Sheets {
         let mut x = left;
         while !rest.is_empty() {
             if self.y < MARGIN {
-                self.turn();
+                self.new_page();
             }
 
-            let (line, after) = first_line(rest, WIDTH - MARGIN - x);
+            let (line, after) = split_first_line(rest, WIDTH - MARGIN - x);
             let mut codes = Vec::new();
             for letter in line.chars() {
                 let code = self.subset.remap(glyph(letter).unwrap_or_default().0);
@@ -174,22 +174,22 @@ impl Sheets {
             let page = self.pages.last_mut().expect("a letter begins with a page");
             page.set_line_width(0.35)
                 .begin_text()
-                .set_font(Name(b"F"), SIZE)
+                .set_font(Name(b"F"), FONT_SIZE)
                 .set_text_rendering_mode(mode);
             page.next_line(x, self.y).show(Str(&codes)).end_text();
 
             rest = after;
             x = left + indent;
-            self.y -= LINE;
+            self.y -= LINE_HEIGHT;
         }
     }
 }
 
 /// Writes letters as one PDF, each beginning on a new page.
 pub fn write(letters: &[Letter]) -> Vec<u8> {
-    let mut sheets = Sheets::default();
+    let mut sheets = Layout::default();
     for letter in letters {
-        sheets.letter(letter);
+        sheets.add_letter(letter);
     }
 
     let mut pdf = Pdf::new();
@@ -223,7 +223,7 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
 
 /// Embeds the used glyphs, with a table back to characters so that a reader can copy and search the
 /// text.
-fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
+fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Layout) -> Ref {
     let font = next.bump();
     let descendant = next.bump();
     let descriptor = next.bump();

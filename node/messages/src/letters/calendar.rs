@@ -10,18 +10,18 @@ use serde::Deserialize;
 /// A length of time as a law states it.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Period {
+pub enum LegalPeriod {
     Months(i8),
     Days(u8),
     WorkingDays(u8),
 }
 
-impl Period {
+impl LegalPeriod {
     /// Returns the day on which the period runs out, whether that is a working day or not.
     pub fn after(self, start: Day) -> Day {
         match self {
             Self::Months(months) => Day(start.0.saturating_add(months.months())),
-            Self::Days(days) => start.plus(days.into()),
+            Self::Days(days) => start.add_days(days.into()),
             Self::WorkingDays(_) => self.end(&Holidays::default(), start, 0),
         }
     }
@@ -30,11 +30,11 @@ impl Period {
     pub fn end(self, holidays: &Holidays, start: Day, paused_days: i64) -> Day {
         let end = match self {
             Self::WorkingDays(days) => {
-                (0..days).fold(start, |day, _| holidays.working_day_from(day.plus(1)))
+                (0..days).fold(start, |day, _| holidays.working_day_from(day.add_days(1)))
             }
             _ => self.after(start),
         };
-        holidays.working_day_from(end.plus(paused_days))
+        holidays.working_day_from(end.add_days(paused_days))
     }
 }
 
@@ -63,11 +63,11 @@ impl Holidays {
     /// The first working day that is not before `day`.
     fn working_day_from(&self, day: Day) -> Day {
         let year = day.0.year();
-        let holidays = [self.of_year(year), self.of_year(year + 1)].concat();
+        let holidays = [self.in_year(year), self.in_year(year + 1)].concat();
         first_weekday(day, &holidays)
     }
 
-    fn of_year(&self, year: i16) -> Vec<Day> {
+    fn in_year(&self, year: i16) -> Vec<Day> {
         let mut days: Vec<Day> = self
             .fixed
             .iter()
@@ -78,14 +78,18 @@ impl Holidays {
         for day in days.clone().into_iter().filter(|day| day.is_weekend()) {
             match self.substitute {
                 Some(Substitute::Nearest) if day.0.weekday() == Weekday::Saturday => {
-                    days.push(day.plus(-1))
+                    days.push(day.add_days(-1))
                 }
                 Some(_) => days.push(first_weekday(day, &days)),
                 None => {}
             }
         }
 
-        days.extend(self.easter.iter().map(|offset| easter(year).plus(*offset)));
+        days.extend(
+            self.easter
+                .iter()
+                .map(|offset| easter(year).add_days(*offset)),
+        );
         days.extend(self.weekdays.iter().flat_map(|&[month, nth, weekday]| {
             Date::new(year, month, 1)?
                 .nth_weekday_of_month(nth, Weekday::from_monday_one_offset(weekday)?)
@@ -98,7 +102,7 @@ impl Holidays {
 /// The first day from `day` on that is neither on a weekend nor in `except`.
 fn first_weekday(mut day: Day, except: &[Day]) -> Day {
     while day.is_weekend() || except.contains(&day) {
-        day = day.plus(1);
+        day = day.add_days(1);
     }
     day
 }
@@ -111,5 +115,5 @@ fn easter(year: i16) -> Day {
     let moon = (19 * golden + century - century / 4 - (8 * century + 13) / 25 + 15) % 30;
     let sunday = (32 + 2 * (century % 4) + 2 * (rest / 4) - moon - rest % 4) % 7;
     let correction = (golden + 11 * moon + 22 * sunday) / 451;
-    Day(Date::constant(year, 3, 22)).plus((moon + sunday - 7 * correction).into())
+    Day(Date::constant(year, 3, 22)).add_days((moon + sunday - 7 * correction).into())
 }

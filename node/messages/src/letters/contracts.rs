@@ -6,7 +6,7 @@ use allod_api::{ContractKind, ContractNotice, Day, Law, Medium};
 use allod_core::country;
 use serde::Deserialize;
 
-use super::calendar::Period;
+use super::calendar::LegalPeriod;
 use crate::{Lang, Messages, letter_format::long_date, typeset};
 
 /// A letter for a German tenancy that arrives by this day of a month is in time, whichever days are
@@ -16,13 +16,13 @@ const IN_TIME_FOR_THE_MONTH: i8 = 3;
 /// One rule of `contracts.toml`, which explains its keys.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Rule {
+pub struct TerminationRule {
     country: String,
     kinds: Vec<ContractKind>,
     pub source: String,
     version: String,
     ends: Option<Ending>,
-    pub shorter: Option<Period>,
+    pub shorter: Option<LegalPeriod>,
     ways: Option<Vec<Medium>>,
     #[serde(default)]
     instead: Vec<Medium>,
@@ -33,19 +33,19 @@ pub struct Rule {
 #[derive(Clone, Copy, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Ending {
-    After(Period),
+    After(LegalPeriod),
     Yearly(i8),
     MonthAfterNext,
 }
 
 #[derive(Deserialize)]
 struct Rules {
-    rules: Vec<Rule>,
+    rules: Vec<TerminationRule>,
 }
 
 static RULES: LazyLock<Rules> = data!("contracts.toml");
 
-impl Rule {
+impl TerminationRule {
     /// One of the rule's texts, such as `rule` or `cite`.
     pub fn text(&self, lang: Lang, key: &str) -> Option<String> {
         Some(typeset(
@@ -56,7 +56,7 @@ impl Rule {
 }
 
 /// The rule for this kind and country, if it was checked at a source.
-pub fn rule(notice: &ContractNotice) -> Option<&'static Rule> {
+pub fn find_rule(notice: &ContractNotice) -> Option<&'static TerminationRule> {
     RULES
         .rules
         .iter()
@@ -66,7 +66,7 @@ pub fn rule(notice: &ContractNotice) -> Option<&'static Rule> {
 /// The only valid ways to send the letter, if it must be on paper. Where the law is not known, a
 /// tenancy must too.
 pub fn paper_ways(notice: &ContractNotice) -> Option<&'static [Medium]> {
-    match rule(notice) {
+    match find_rule(notice) {
         Some(rule) => rule.ways.as_deref(),
         None if notice.kind.is_tenancy() => Some(&[Medium::Post, Medium::Hand]),
         None => None,
@@ -74,24 +74,24 @@ pub fn paper_ways(notice: &ContractNotice) -> Option<&'static [Medium]> {
 }
 
 /// The ways without a letter that the law provides, the best first.
-pub fn instead(notice: &ContractNotice) -> &'static [Medium] {
-    rule(notice).map_or(&[], |rule| &rule.instead)
+pub fn ways_without_letter(notice: &ContractNotice) -> &'static [Medium] {
+    find_rule(notice).map_or(&[], |rule| &rule.instead)
 }
 
 /// Whether this contract can be cancelled in this way.
-pub fn allows(notice: &ContractNotice, by: Medium) -> bool {
+pub fn allows_medium(notice: &ContractNotice, by: Medium) -> bool {
     match paper_ways(notice) {
         Some(ways) => ways.contains(&by),
-        None => by != Medium::Insurer || instead(notice).contains(&by),
+        None => by != Medium::Insurer || ways_without_letter(notice).contains(&by),
     }
 }
 
 /// The likely last day of the contract. These periods do not move for a weekend or a holiday.
 pub fn last_day(notice: &ContractNotice, arrival: Day, by: Option<Medium>) -> Option<Day> {
-    let rule = rule(notice)?;
+    let rule = find_rule(notice)?;
     if by == Some(Medium::Insurer) {
         // Article R113-12 presumes that the new insurer's notice arrives on the next day.
-        return Some(Period::Months(1).after(arrival.plus(1)));
+        return Some(LegalPeriod::Months(1).after(arrival.add_days(1)));
     }
 
     Some(match rule.ends? {
@@ -105,21 +105,22 @@ pub fn last_day(notice: &ContractNotice, arrival: Day, by: Option<Medium>) -> Op
             } else {
                 3
             };
-            Period::Months(months).after(arrival).end_of_month()
+            LegalPeriod::Months(months).after(arrival).end_of_month()
         }
         Ending::Yearly(months) => {
-            let earliest = Period::Months(months).after(arrival);
-            let mut renewals =
-                std::iter::successors(notice.renews, |day| Some(Period::Months(12).after(*day)));
+            let earliest = LegalPeriod::Months(months).after(arrival);
+            let mut renewals = std::iter::successors(notice.renews, |day| {
+                Some(LegalPeriod::Months(12).after(*day))
+            });
             let renewal = renewals.find(|day| *day >= earliest)?;
-            renewal.plus(-1).max(arrival)
+            renewal.add_days(-1).max(arrival)
         }
     })
 }
 
 /// The rule in plain words, or that Allod has not checked it.
 pub fn rule_note(notice: &ContractNotice, lang: Lang) -> String {
-    if let Some(text) = rule(notice).and_then(|rule| rule.text(lang, "rule")) {
+    if let Some(text) = find_rule(notice).and_then(|rule| rule.text(lang, "rule")) {
         return text;
     }
 
@@ -133,7 +134,7 @@ pub fn rule_note(notice: &ContractNotice, lang: Lang) -> String {
 
 /// Which law was read, and in which version.
 pub fn source_note(notice: &ContractNotice, lang: Lang) -> String {
-    let Some(rule) = rule(notice) else {
+    let Some(rule) = find_rule(notice) else {
         return Messages::of(lang).text("letter-cites-nothing");
     };
 
@@ -147,7 +148,7 @@ pub fn source_note(notice: &ContractNotice, lang: Lang) -> String {
 
 /// The country whose rules apply: the person's own, unless they chose another law.
 pub fn country_of(lives_in: &str, chosen: Option<Law>) -> String {
-    let own = country::code(lives_in).unwrap_or_default();
+    let own = country::find_code(lives_in).unwrap_or_default();
     match chosen {
         Some(Law::Fr) => "fr",
         Some(Law::Eu) if own != "fr" => own,
@@ -235,7 +236,7 @@ mod tests {
                 Day::parse(expected),
                 "{notice:?}"
             );
-            assert_eq!(allows(&notice, Medium::Email), !kind.is_tenancy());
+            assert_eq!(allows_medium(&notice, Medium::Email), !kind.is_tenancy());
         }
     }
 

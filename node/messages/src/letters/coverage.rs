@@ -7,7 +7,7 @@ use itertools::Itertools;
 use serde::Deserialize;
 use strum::IntoEnumIterator;
 
-use super::{standing, wording::label};
+use super::{standing, wording::path_label};
 use crate::Lang;
 
 /// A shorter line that also stands in the request may be a heading of the answer.
@@ -22,9 +22,9 @@ static PHRASES: LazyLock<Phrases> = data!("answers.toml");
 
 /// The questions and paths of a request that a text mentions. This is a guess, and the person can
 /// correct it.
-pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
+pub fn covered_questions(proceeding: &Proceeding, text: &str) -> Vec<String> {
     let text = unquoted_text(proceeding, text);
-    let mut questions = standing::asked(proceeding);
+    let mut questions = standing::questions_and_paths(proceeding);
     questions.retain(|question| mentions(&text, question));
     questions
 }
@@ -56,6 +56,6 @@ fn mentions(text: &str, question: &str) -> bool {
         Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),
         // Only records show that a copy came.
         None if question == "copy" => false,
-        None => Lang::iter().any(|lang| text.contains(&label(question, lang).to_lowercase())),
+        None => Lang::iter().any(|lang| text.contains(&path_label(question, lang).to_lowercase())),
     }
 }

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 use allod_api::{Day, Law, RightWord};
 use serde::Deserialize;
 
-use super::calendar::{Holidays, Period};
+use super::calendar::{Holidays, LegalPeriod};
 use crate::{Lang, typeset};
 
 /// The content of `laws.toml`, which explains its keys.
@@ -13,29 +13,29 @@ use crate::{Lang, typeset};
 pub struct Laws {
     pub as_of: Day,
     pub post_days: i64,
-    pub reminder: Period,
-    laws: BTreeMap<Law, Rules>,
+    pub reminder: LegalPeriod,
+    laws: BTreeMap<Law, LawRules>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Rules {
+struct LawRules {
     like: Option<Law>,
     needs_text: Vec<RightWord>,
     questions: Vec<String>,
-    clocks: BTreeMap<String, Clock>,
+    clocks: BTreeMap<String, LegalDeadlines>,
     authorities: BTreeMap<String, Authority>,
 }
 
 /// The periods of one right under one law.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Clock {
-    pub confirm: Option<Period>,
-    pub answer: Period,
-    pub extended: Option<Period>,
-    pub escalation: Option<Period>,
-    pub report: Option<Period>,
+pub struct LegalDeadlines {
+    pub confirm: Option<LegalPeriod>,
+    pub answer: LegalPeriod,
+    pub extended: Option<LegalPeriod>,
+    pub escalation: Option<LegalPeriod>,
+    pub report: Option<LegalPeriod>,
     pub binds_from: Option<Day>,
     #[serde(default)]
     pub pauses: bool,
@@ -79,7 +79,7 @@ static HOLIDAYS: LazyLock<HolidayFile> = data!("holidays.toml");
 static ENGLISH: LazyLock<toml::Table> = data!("en.toml");
 static FRENCH: LazyLock<toml::Table> = data!("fr.toml");
 
-fn country(name: &str) -> Option<&'static Country> {
+fn find_country(name: &str) -> Option<&'static Country> {
     let name = name.trim().to_lowercase();
     COUNTRIES
         .countries
@@ -88,22 +88,22 @@ fn country(name: &str) -> Option<&'static Country> {
 }
 
 /// The law to propose. The person sees it and can choose another.
-pub fn proposed(country_name: &str, postcode: &str, lang: Lang) -> Law {
+pub fn propose_law(country_name: &str, postcode: &str, lang: Lang) -> Law {
     // The other French-speaking countries of Europe have postcodes of four digits.
     let seems_french = country_name.is_empty() && lang == Lang::French && postcode.len() == 5;
-    known(country_name, postcode).unwrap_or(if seems_french { Law::Fr } else { Law::Eu })
+    find_law(country_name, postcode).unwrap_or(if seems_french { Law::Fr } else { Law::Eu })
 }
 
 /// The law of a place, if Allod has its texts.
-pub fn known(country_name: &str, postcode: &str) -> Option<Law> {
+pub fn find_law(country_name: &str, postcode: &str) -> Option<Law> {
     let is_inside =
         |[first, last]: &[String; 2]| (first.as_str()..=last.as_str()).contains(&postcode);
-    country(country_name)
+    find_country(country_name)
         .filter(|country| country.postcodes.as_ref().is_none_or(is_inside))
         .map(|country| country.law)
 }
 
-fn rules(law: Law) -> &'static Rules {
+fn rules(law: Law) -> &'static LawRules {
     &LAWS.laws[&law]
 }
 
@@ -112,7 +112,7 @@ pub fn holidays(law: Law) -> &'static Holidays {
 }
 
 /// The periods of a right. One that has none of its own has those of all rights about data.
-pub fn clock(law: Law, right: RightWord) -> &'static Clock {
+pub fn deadlines(law: Law, right: RightWord) -> &'static LegalDeadlines {
     let clocks = &rules(law).clocks;
     clocks.get(right.word()).unwrap_or(&clocks["data"])
 }
@@ -133,7 +133,7 @@ pub fn questions(law: Law, right: RightWord) -> &'static [String] {
 
 /// The authority that hears a complaint: that of the person's country, or else that of the law.
 pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Authority {
-    if let Some(country) = country(country_name)
+    if let Some(country) = find_country(country_name)
         && country.law == law
         && !right.is_about_contract()
         && let Some(national) = &country.authority
@@ -145,7 +145,7 @@ pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Aut
 
 /// A text from the first of these tables that has it. A law's own texts come before those that it
 /// shares.
-pub fn text(law: Law, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
+pub fn find_text(law: Law, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
     let file = lang.pick(&ENGLISH, &FRENCH);
     let law_names = [
         Some(law.word()),

@@ -10,16 +10,16 @@ use crate::{Lang, Message, Messages, letter_format::long_date, typeset};
 
 /// The name of a public body and what it needs, in each language.
 #[derive(Deserialize)]
-struct Body {
+struct PublicBody {
     en: [String; 2],
     fr: [String; 2],
 }
 
-static BODIES: LazyLock<BTreeMap<String, Vec<Body>>> = data!("moving.toml");
+static BODIES: LazyLock<BTreeMap<String, Vec<PublicBody>>> = data!("moving.toml");
 
 /// The public bodies of a country, each with what it needs.
 pub fn public_bodies(lives_in: &str, lang: Lang) -> Vec<[String; 2]> {
-    let bodies = country::code(lives_in)
+    let bodies = country::find_code(lives_in)
         .and_then(|code| BODIES.get(code))
         .unwrap_or(&BODIES["any"]);
     bodies
@@ -48,7 +48,7 @@ pub fn role_texts(role: MoveRole, lang: Lang) -> [String; 2] {
     ids.map(|id| Messages::of(lang).text(id))
 }
 
-fn day(view: &MoveJson, lang: Lang) -> String {
+fn moving_day_text(view: &MoveJson, lang: Lang) -> String {
     view.day
         .map(|day| long_date(day.0, lang))
         .unwrap_or_default()
@@ -58,9 +58,9 @@ fn day(view: &MoveJson, lang: Lang) -> String {
 pub fn title(view: &MoveJson, lang: Lang) -> Message {
     match view.stage {
         MoveStage::Unplanned => "moving-title".into(),
-        MoveStage::Waiting => msg!("moving-title-waiting", date = day(view, lang)),
+        MoveStage::Waiting => msg!("moving-title-waiting", date = moving_day_text(view, lang)),
         MoveStage::Restored | MoveStage::Edited => "moving-title-held".into(),
-        MoveStage::Done if view.open().next().is_none() => "moving-title-done".into(),
+        MoveStage::Done if view.open_tasks().next().is_none() => "moving-title-done".into(),
         MoveStage::Moved | MoveStage::Done => "moving-title-moved".into(),
         MoveStage::Cancelled => "moving-title-cancelled".into(),
     }
@@ -68,7 +68,7 @@ pub fn title(view: &MoveJson, lang: Lang) -> Message {
 
 /// Why the move is on hold, or else how much is left to do.
 pub fn status(view: &MoveJson) -> Message {
-    let count = view.open().count();
+    let count = view.open_tasks().count();
     match view.stage {
         MoveStage::Restored => "moving-restored".into(),
         MoveStage::Edited => "moving-edited".into(),
@@ -79,7 +79,7 @@ pub fn status(view: &MoveJson) -> Message {
 
 /// When the new address takes effect.
 pub fn effect(view: &MoveJson, lang: Lang) -> Message {
-    let date = day(view, lang);
+    let date = moving_day_text(view, lang);
     if view.is_due() {
         msg!("moving-effect-now", date)
     } else {
@@ -88,7 +88,7 @@ pub fn effect(view: &MoveJson, lang: Lang) -> Message {
 }
 
 /// Where a line of the checklist stands.
-pub fn state(task: &MoveTaskJson, stage: MoveStage) -> &'static str {
+pub fn task_state_id(task: &MoveTaskJson, stage: MoveStage) -> &'static str {
     match task.state {
         MoveTaskState::Untold => "moving-is-untold",
         MoveTaskState::Unaddressed => "moving-is-unaddressed",

@@ -12,9 +12,9 @@ use allod_core::failure::Failure;
 use allod_protocol::model::refusal::Refusal;
 
 use super::{
-    calendar::Period,
+    calendar::LegalPeriod,
     contracts,
-    law::{self, Clock, LAWS},
+    law::{self, LAWS, LegalDeadlines},
     refusal::LetterRefusal,
 };
 
@@ -22,7 +22,7 @@ use super::{
 fn arrival(posted: PostedLetter<'_>) -> Day {
     match (posted.sent.received, posted.sent.by) {
         (Some(day), _) => day,
-        (None, Some(Medium::Post)) => posted.sent.on.plus(LAWS.post_days),
+        (None, Some(Medium::Post)) => posted.sent.on.add_days(LAWS.post_days),
         _ => posted.sent.on,
     }
 }
@@ -37,8 +37,8 @@ fn arrival_basis(posted: PostedLetter<'_>) -> ClockStart {
 }
 
 /// The legal periods that apply to this request.
-pub fn clock(proceeding: &Proceeding) -> &'static Clock {
-    law::clock(proceeding.law, proceeding.governed_by())
+pub fn deadlines(proceeding: &Proceeding) -> &'static LegalDeadlines {
+    law::deadlines(proceeding.law, proceeding.governed_by())
 }
 
 /// The only valid ways to send the letter at this index, if it must be on paper.
@@ -52,7 +52,7 @@ pub fn paper_ways(proceeding: &Proceeding, index: usize) -> Option<&'static [Med
 /// The last day of the cancelled contract. For a draft it is counted as if the letter arrived
 /// today.
 pub fn last_day(proceeding: &Proceeding, today: Day) -> Option<Day> {
-    if let Some(stated) = proceeding.said_end() {
+    if let Some(stated) = proceeding.stated_end() {
         return Some(stated);
     }
 
@@ -64,7 +64,7 @@ pub fn last_day(proceeding: &Proceeding, today: Day) -> Option<Day> {
 }
 
 /// What answers are compared with: the law's questions, and the paths that the person named.
-pub fn asked(proceeding: &Proceeding) -> Vec<String> {
+pub fn questions_and_paths(proceeding: &Proceeding) -> Vec<String> {
     let questions = law::questions(proceeding.law, proceeding.right);
     if questions.is_empty() {
         Vec::new()
@@ -75,7 +75,8 @@ pub fn asked(proceeding: &Proceeding) -> Vec<String> {
 
 /// Whether the next complaint goes to the company itself.
 pub fn escalates(proceeding: &Proceeding) -> bool {
-    clock(proceeding).escalation.is_some() && proceeding.last_posted(StepKind::Escalation).is_none()
+    deadlines(proceeding).escalation.is_some()
+        && proceeding.last_posted(StepKind::Escalation).is_none()
 }
 
 /// Whether a complaint must wait until a reminder was sent, as it must for a contract.
@@ -91,13 +92,13 @@ struct Pauses {
     since: Option<Day>,
 }
 
-fn pauses(proceeding: &Proceeding, today: Day) -> Pauses {
+fn count_pauses(proceeding: &Proceeding, today: Day) -> Pauses {
     let mut days = 0;
     let mut since = None;
     for step in &proceeding.steps {
         if step.what == StepKind::Paused {
             // A clock can't stop before it has started.
-            let start = match proceeding.posted().first() {
+            let start = match proceeding.posted_letters().first() {
                 Some(first) => step.on.max(arrival(*first)),
                 None => step.on,
             };
@@ -105,27 +106,27 @@ fn pauses(proceeding: &Proceeding, today: Day) -> Pauses {
         } else if (step.what == StepKind::Resumed || step.what.is_answer())
             && let Some(start) = since.take()
         {
-            days += step.on.since(start).max(0);
+            days += step.on.days_since(start).max(0);
         }
     }
 
     if let Some(start) = since {
-        days += today.since(start);
+        days += today.days_since(start);
     }
     Pauses { days, since }
 }
 
 /// Computes where a request stands on the day `today`.
-pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
-    let clock = clock(proceeding);
-    let (start, counted_from) = match proceeding.posted().first() {
+pub fn compute(proceeding: &Proceeding, today: Day) -> LetterStanding {
+    let clock = deadlines(proceeding);
+    let (start, counted_from) = match proceeding.posted_letters().first() {
         Some(first) => (arrival(*first), arrival_basis(*first)),
         None => (today, ClockStart::Sent),
     };
-    let pauses = pauses(proceeding, today);
+    let pauses = count_pauses(proceeding, today);
     let holidays = law::holidays(proceeding.law);
-    let end_of = |period: Period| period.end(holidays, start, pauses.days);
-    let is_extended = proceeding.last(StepKind::Extended).is_some();
+    let end_of = |period: LegalPeriod| period.end(holidays, start, pauses.days);
+    let is_extended = proceeding.last_step(StepKind::Extended).is_some();
     let due = match clock.extended {
         Some(extended) if is_extended => end_of(extended),
         _ => end_of(clock.answer),
@@ -159,7 +160,7 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
         on: today,
     });
 
-    let can_extend = !is_extended && proceeding.answer().is_none();
+    let can_extend = !is_extended && proceeding.last_answer().is_none();
     LetterStanding {
         today,
         start,
@@ -195,8 +196,8 @@ fn state_of_request(
     due: Day,
     today: Day,
 ) -> RequestState {
-    let posted = proceeding.posted();
-    match proceeding.answer().map(|answer| answer.what) {
+    let posted = proceeding.posted_letters();
+    match proceeding.last_answer().map(|answer| answer.what) {
         Some(StepKind::Answered) => Answered,
         Some(StepKind::Partly) => Partly,
         Some(_) => Refused,
@@ -204,7 +205,7 @@ fn state_of_request(
         None if posted[0].sent.by.is_some_and(Medium::needs_no_letter) => Cancelled,
         None if pauses.since.is_some() => Paused,
         None if today > due => Overdue,
-        None if proceeding.last(StepKind::Extended).is_some() => Extended,
+        None if proceeding.last_step(StepKind::Extended).is_some() => Extended,
         None => Waiting,
     }
 }
@@ -216,8 +217,8 @@ fn unanswered_letter(proceeding: &Proceeding) -> Option<PostedLetter<'_>> {
         .steps
         .iter()
         .rposition(|step| step.what.is_answer());
-    let last_letter = proceeding.posted().pop()?;
-    (Some(last_letter.place) > last_answer).then_some(last_letter)
+    let last_letter = proceeding.posted_letters().pop()?;
+    (Some(last_letter.index) > last_answer).then_some(last_letter)
 }
 
 /// The state of a request whose last `letter` has no answer, and the step that follows.
@@ -239,7 +240,7 @@ fn follow_up<'p>(
         to: complaint_recipient(proceeding),
         on,
     };
-    let after_period = |step, period: Option<Period>| {
+    let after_period = |step, period: Option<LegalPeriod>| {
         let on = period?.end(holidays, arrival(letter), 0);
         Some(to_complaint_recipient(step, on))
     };
@@ -256,11 +257,11 @@ fn follow_up<'p>(
             (state, Some(to_complaint_recipient(NextStep::Complain, on)))
         }
         (_, StepKind::Escalation) => {
-            let next = after_period(NextStep::Complain, clock(proceeding).escalation);
+            let next = after_period(NextStep::Complain, deadlines(proceeding).escalation);
             (Complained, next)
         }
         (_, StepKind::Complaint) => {
-            let next = after_period(NextStep::Inquire, clock(proceeding).report);
+            let next = after_period(NextStep::Inquire, deadlines(proceeding).report);
             (Complained, next)
         }
         _ => (state, Some(to_company(NextStep::Remind, due))),
@@ -284,7 +285,7 @@ fn unanswered_questions(proceeding: &Proceeding) -> Vec<String> {
         .rposition(|step| step.what == StepKind::Checked);
     let steps = &proceeding.steps[last_check.unwrap_or(0)..];
 
-    let mut questions = asked(proceeding);
+    let mut questions = questions_and_paths(proceeding);
     questions.retain(|question| {
         !steps
             .iter()
@@ -295,12 +296,12 @@ fn unanswered_questions(proceeding: &Proceeding) -> Vec<String> {
 
 /// Whether this is a valid way for the newest letter. A notice that must be on paper needs its way
 /// to be named.
-fn goes_by(proceeding: &Proceeding, by: Option<Medium>) -> bool {
+fn is_valid_medium(proceeding: &Proceeding, by: Option<Medium>) -> bool {
     if let Some(notice) = &proceeding.notice
-        && proceeding.newest() == 0
+        && proceeding.newest_letter_index() == 0
     {
         return match by {
-            Some(by) => contracts::allows(notice, by),
+            Some(by) => contracts::allows_medium(notice, by),
             None => contracts::paper_ways(notice).is_none(),
         };
     }
@@ -312,14 +313,21 @@ fn goes_by(proceeding: &Proceeding, by: Option<Medium>) -> bool {
 /// # Errors
 /// The request was withdrawn, the step's days are out of order, or the state or the law does not
 /// allow it.
-pub fn allows(proceeding: &Proceeding, step: &LetterStep, today: Day) -> Result<(), Failure> {
+pub fn check_next_step(
+    proceeding: &Proceeding,
+    step: &LetterStep,
+    today: Day,
+) -> Result<(), Failure> {
     let id = proceeding.reference();
-    let standing = on(proceeding, today);
-    let paused_since = pauses(proceeding, today).since;
+    let standing = compute(proceeding, today);
+    let paused_since = count_pauses(proceeding, today).since;
     let earliest = match step.what {
-        StepKind::Sent if proceeding.newest() == 0 => None,
+        StepKind::Sent if proceeding.newest_letter_index() == 0 => None,
         StepKind::Resumed => paused_since,
-        _ => proceeding.posted().first().map(|first| first.sent.on),
+        _ => proceeding
+            .posted_letters()
+            .first()
+            .map(|first| first.sent.on),
     };
     let is_explained = !step.found.files.is_empty()
         || [&step.ground, &step.text, &step.reply]
@@ -341,7 +349,7 @@ pub fn allows(proceeding: &Proceeding, step: &LetterStep, today: Day) -> Result<
         _ if step.ends.is_some() && proceeding.right != RightWord::Cancel => {
             LetterRefusal::NoContract { id }
         }
-        (StepKind::Sent, _) if !goes_by(proceeding, step.by) => LetterRefusal::WrongWay {},
+        (StepKind::Sent, _) if !is_valid_medium(proceeding, step.by) => LetterRefusal::WrongWay {},
         (StepKind::Sent | StepKind::Withdrawn, _) => return Ok(()),
         (_, Some(Draft)) => LetterRefusal::NotSent { id },
         (what, Some(Waiting | Extended | Paused)) if what.is_letter() => LetterRefusal::NotLate {
@@ -351,10 +359,10 @@ pub fn allows(proceeding: &Proceeding, step: &LetterStep, today: Day) -> Result<
         (StepKind::Complaint, _) if needs_reminder_first(proceeding) => {
             LetterRefusal::RemindFirst { id }
         }
-        (StepKind::Paused, _) if !clock(proceeding).pauses => LetterRefusal::NoPause { id },
+        (StepKind::Paused, _) if !deadlines(proceeding).pauses => LetterRefusal::NoPause { id },
         (StepKind::Paused, _)
             if paused_since.is_some()
-                || proceeding.answer().is_some()
+                || proceeding.last_answer().is_some()
                 || step.on > standing.due =>
         {
             LetterRefusal::NotRunning { id }

@@ -19,7 +19,7 @@ use super::{
 use crate::{Facts, Lang, Message, Messages, letter_format::long_date};
 
 /// A sentence about this request and a day. The terminal and the page use the same ones.
-pub fn say(view: &LetterJson, lang: Lang, id: &str, day: Day) -> String {
+pub fn sentence(view: &LetterJson, lang: Lang, id: &str, day: Day) -> String {
     Messages::of(lang).text(msg!(id, ..facts(view, lang, day)))
 }
 
@@ -31,7 +31,7 @@ pub fn facts(view: &LetterJson, lang: Lang, day: Day) -> Facts {
         authority = &view.proceeding.authority,
         to = &view.standing.next_to,
         day = long_date(day.0, lang),
-        days = day.since(view.standing.today).unsigned_abs(),
+        days = day.days_since(view.standing.today).unsigned_abs(),
         post = LAWS.post_days.unsigned_abs()
     )
 }
@@ -42,7 +42,7 @@ pub fn title(view: &LetterJson, lang: Lang) -> String {
     let state = &view.standing.state;
     let id = match state.known() {
         _ if view.proceeding.is_in_doubt() => "letter-is-in-doubt",
-        _ if view.proceeding.mishap().is_some() => "letter-is-bounced",
+        _ if view.proceeding.failed_mailing().is_some() => "letter-is-bounced",
         Some(Waiting | Overdue) if !view.standing.by_law => "letter-is-asked",
         Some(Draft) => "letter-is-draft",
         Some(Paused) => "letter-is-paused",
@@ -51,9 +51,9 @@ pub fn title(view: &LetterJson, lang: Lang) -> String {
         Some(Partly) => "letter-is-partly",
         Some(Withdrawn) => "letter-is-withdrawn",
         Some(Cancelled) => "letter-is-cancelled",
-        _ => &crate::rights::state_id(state),
+        _ => &crate::request_state::state_id(state),
     };
-    say(view, lang, id, view.standing.due)
+    sentence(view, lang, id, view.standing.due)
 }
 
 /// What is asked, in a few words.
@@ -67,7 +67,7 @@ pub fn subject(view: &LetterJson, lang: Lang) -> String {
 }
 
 /// When the contract ends, if this is a cancellation that still counts.
-pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
+pub fn contract_end_note(view: &LetterJson, lang: Lang) -> Option<String> {
     let proceeding = &view.proceeding;
     let state = &view.standing.state;
     if proceeding.right != RightWord::Cancel || state.is_void() {
@@ -76,17 +76,21 @@ pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
 
     Some(match standing::last_day(proceeding, view.standing.today) {
         None => Messages::of(lang).text("letter-ends-unknown"),
-        Some(day) if *state == RequestState::Draft => say(view, lang, "letter-ends-if-today", day),
-        Some(day) if proceeding.said_end().is_some() => say(view, lang, "letter-ends-said", day),
-        Some(day) if day < view.standing.today => say(view, lang, "letter-ended-likely", day),
-        Some(day) => say(view, lang, "letter-ends-likely", day),
+        Some(day) if *state == RequestState::Draft => {
+            sentence(view, lang, "letter-ends-if-today", day)
+        }
+        Some(day) if proceeding.stated_end().is_some() => {
+            sentence(view, lang, "letter-ends-said", day)
+        }
+        Some(day) if day < view.standing.today => sentence(view, lang, "letter-ended-likely", day),
+        Some(day) => sentence(view, lang, "letter-ends-likely", day),
     })
 }
 
 /// What the person can do next, and from when.
 pub fn advice(view: &LetterJson, lang: Lang) -> Option<String> {
     let next = &view.standing.next;
-    let id = match (next.known(), view.is_time()) {
+    let id = match (next.known(), view.is_next_step_due()) {
         (Some(NextStep::Nothing), _) => return None,
         (Some(NextStep::Send), false) => "letter-next-send",
         (Some(NextStep::Resume), false) => "letter-next-resume",
@@ -100,14 +104,19 @@ pub fn advice(view: &LetterJson, lang: Lang) -> Option<String> {
         (_, false) => &format!("letter-next-{next}"),
         (_, true) => &format!("letter-next-{next}-now"),
     };
-    Some(say(view, lang, id, view.standing.next_on))
+    Some(sentence(view, lang, id, view.standing.next_on))
 }
 
 /// How the deadline is counted, while the clock runs.
 pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
     let standing = &view.standing;
     if standing.state == RequestState::Paused && view.proceeding.law == Law::Uk {
-        return vec![say(view, lang, "letter-pause-restarts", standing.today)];
+        return vec![sentence(
+            view,
+            lang,
+            "letter-pause-restarts",
+            standing.today,
+        )];
     }
     if standing.next != NextStep::Remind {
         return Vec::new();
@@ -119,17 +128,17 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
         Word::Known(ClockStart::Post) => "letter-counted-post",
         Word::Unknown(word) => &format!("letter-counted-{word}"),
     };
-    let mut notes = vec![say(view, lang, counted_id, standing.start)];
+    let mut notes = vec![sentence(view, lang, counted_id, standing.start)];
 
     if let Some(day) = standing.confirm_by
         && day >= standing.today
     {
-        notes.push(say(view, lang, "letter-confirm-by", day));
+        notes.push(sentence(view, lang, "letter-confirm-by", day));
     }
     if let Some(day) = standing.extendable_to
-        && !view.is_time()
+        && !view.is_next_step_due()
     {
-        notes.push(say(view, lang, "letter-extendable", day));
+        notes.push(sentence(view, lang, "letter-extendable", day));
     }
     notes
 }
@@ -138,21 +147,21 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
 /// step's index.
 pub fn history(view: &LetterJson, lang: Lang) -> Vec<(Day, String, Option<usize>)> {
     let mut lines = Vec::new();
-    let posted = view.proceeding.posted();
+    let posted = view.proceeding.posted_letters();
     for (index, step) in view.proceeding.steps.iter().enumerate() {
-        if let Some(letter) = posted.iter().find(|letter| letter.place == index) {
+        if let Some(letter) = posted.iter().find(|letter| letter.index == index) {
             let sent = letter.sent;
             lines.push((sent.on, sent_sentence(view, lang, step, sent), Some(index)));
             if let Some(day) = sent.received {
-                lines.push((day, say(view, lang, "letter-step-arrived", day), None));
+                lines.push((day, sentence(view, lang, "letter-step-arrived", day), None));
             }
         } else if !step.what.is_letter()
             && let Some(id) = step_id(step.what)
         {
-            lines.push((step.on, say(view, lang, id, step.on), Some(index)));
+            lines.push((step.on, sentence(view, lang, id, step.on), Some(index)));
         }
 
-        for reply in view.proceeding.written_back() {
+        for reply in view.proceeding.sent_own_replies() {
             if reply.after == index as u64 + 1 {
                 lines.push((
                     reply.mailing.day(),
@@ -241,16 +250,16 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
 
     let mut notes: Vec<String> = ids
         .into_iter()
-        .map(|id| say(view, lang, id, step.on))
+        .map(|id| sentence(view, lang, id, step.on))
         .collect();
     let tables = [proceeding.topic(), proceeding.family()];
     match step.what {
         StepKind::Request => {
-            notes.extend(law::text(proceeding.law, lang, &tables, "warning"));
-            notes.extend(ending(view, lang));
+            notes.extend(law::find_text(proceeding.law, lang, &tables, "warning"));
+            notes.extend(contract_end_note(view, lang));
         }
         StepKind::Complaint => {
-            notes.extend(law::text(
+            notes.extend(law::find_text(
                 proceeding.law,
                 lang,
                 &tables,
@@ -283,7 +292,7 @@ fn consequence_id(proceeding: &Proceeding) -> Option<&'static str> {
 
 /// Why a letter that Allod tried to send still waits.
 pub fn mishap_note(view: &LetterJson, lang: Lang) -> Option<String> {
-    let mailing = view.proceeding.mishap()?;
+    let mailing = view.proceeding.failed_mailing()?;
     let id = if mailing.outcome == MailingOutcome::Unknown {
         "letter-mail-unknown"
     } else {
@@ -332,9 +341,9 @@ pub fn reply_notes(view: &LetterJson, lang: Lang, reply: &LetterReply) -> Vec<St
 
     let mut notes: Vec<String> = ids
         .into_iter()
-        .map(|id| say(view, lang, id, reply.day()))
+        .map(|id| sentence(view, lang, id, reply.day()))
         .collect();
-    if let Some(mailing) = view.proceeding.resent(reply) {
+    if let Some(mailing) = view.proceeding.mailing_after_bounce(reply) {
         notes.push(Messages::of(lang).text(msg!(
             "letter-reply-resent",
             address = &mailing.to,
@@ -366,7 +375,7 @@ pub fn law_note(view: &LetterJson, lang: Lang) -> String {
 }
 
 /// The next deadline as an iCalendar event with an alarm. A later one replaces it in the calendar.
-pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
+pub fn calendar_event(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
     if matches!(
         view.standing.next.known(),
         Some(NextStep::Nothing | NextStep::Send | NextStep::Resume)
@@ -376,12 +385,12 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
 
     let day = view.standing.next_on;
     let compact = |day: Day| String::from(day).replace('-', "");
-    let summary = ics_text(&say(view, lang, "letter-event", day));
+    let summary = ics_text(&sentence(view, lang, "letter-event", day));
     let uid = &view.proceeding.request;
     let sequence = view.proceeding.steps.len();
     let stamp = compact(view.standing.today);
     let start = compact(day);
-    let end = compact(day.plus(1));
+    let end = compact(day.add_days(1));
 
     let event = format!(
         "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
@@ -407,14 +416,14 @@ fn ics_text(text: &str) -> String {
 }
 
 /// One of a request's questions, or a path that it names, in the reader's words.
-pub fn question(lang: Lang, asked: &str) -> String {
+pub fn question_text(lang: Lang, asked: &str) -> String {
     Messages::of(lang)
         .find(&format!("letter-question-{asked}"))
-        .unwrap_or_else(|| label(asked, lang))
+        .unwrap_or_else(|| path_label(asked, lang))
 }
 
 /// What happened to a file of an answer.
-pub fn filed(file: &AnswerFile) -> Message {
+pub fn filed_file_message(file: &AnswerFile) -> Message {
     msg!(
         "letter-file",
         name = &file.name,
@@ -424,9 +433,9 @@ pub fn filed(file: &AnswerFile) -> Message {
 }
 
 /// A path in words that a company understands: `City` for `contact/me/city`.
-pub fn label(path: &str, lang: Lang) -> String {
+pub fn path_label(path: &str, lang: Lang) -> String {
     if let Ok(Path::Field(FieldPath { record, field })) = path.replace('*', "any").parse()
-        && let Some(line) = Schema::of(&record.kind).and_then(|schema| schema.field(&field))
+        && let Some(line) = Schema::for_kind(&record.kind).and_then(|schema| schema.field(&field))
     {
         return lang.pick(&line.en, &line.fr).clone();
     }

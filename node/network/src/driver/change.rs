@@ -14,47 +14,50 @@ use crate::{Channel, NetworkEvent, limits};
 
 impl SwarmLoop {
     /// When to check for a change, if anything waits for the network.
-    pub(super) fn look_at(&self) -> Option<Instant> {
+    pub(super) fn next_change_check(&self) -> Option<Instant> {
         self.watch
-            .next_at(!self.requests.is_empty() || self.dialling.is_busy())
+            .next_poll_at(!self.requests.is_empty() || self.dials.is_busy())
     }
 
-    /// Acts on a change, if there is one. Call [`Self::dial_due`] afterwards.
-    pub(super) fn look_for_change(&mut self, now: Instant) {
-        if !self.watch.has_changed(now) {
+    /// Acts on a change, if there is one. Call [`Self::advance_dials`] afterwards.
+    pub(super) fn check_for_change(&mut self, now: Instant) {
+        if !self.watch.poll_for_change(now) {
             return;
         }
 
         debug!("the network changed");
-        self.outbox.must(NetworkEvent::Changed);
+        self.outbox.send(NetworkEvent::Changed);
         self.poll_routes();
-        self.names.start_over();
-        self.dialling.restart(self.may_dial_itself(), now);
+        self.resolver.invalidate();
+        self.dials.restart(self.loopback_policy(), now);
 
         self.links.doubt_all();
         for ((channel, _), (_, link)) in &self.requests {
             if *channel == Channel::Session {
-                self.on_trial
+                self.answer_deadlines
                     .entry(*link)
-                    .or_insert(now + limits::DOUBTED_ANSWER);
+                    .or_insert(now + limits::DOUBTED_LINK_TIMEOUT);
             }
         }
     }
 
     /// Records that a peer sent a message, which proves that its link is alive.
-    pub(super) fn heard_from(&mut self, peer: &PeerId) {
-        if let Some(state) = self.links.of_peer(peer) {
+    pub(super) fn mark_alive(&mut self, peer: &PeerId) {
+        if let Some(state) = self.links.by_peer_mut(peer) {
             state.is_doubted = false;
-            self.on_trial.remove(&state.link);
+            self.answer_deadlines.remove(&state.link);
         }
     }
 
     /// Ends the doubted links that did not answer in time. The engine is notified at once, since
     /// closing a dead connection takes seconds.
-    pub(super) fn give_up_silent_links(&mut self, now: Instant) {
-        let silent: Vec<_> = self.on_trial.extract_if(|_, until| *until <= now).collect();
+    pub(super) fn close_silent_links(&mut self, now: Instant) {
+        let silent: Vec<_> = self
+            .answer_deadlines
+            .extract_if(|_, until| *until <= now)
+            .collect();
         for (link, _) in silent {
-            if let Some((peer, _)) = self.links.of_link(link) {
+            if let Some((peer, _)) = self.links.by_link_mut(link) {
                 // This fails only if the peer is already disconnected.
                 let _ = self.swarm.disconnect_peer_id(peer);
                 self.on_closed(peer);
@@ -68,13 +71,17 @@ mod tests {
     use tokio::sync::mpsc;
 
     use super::*;
-    use crate::{NetworkConfig, OutboundId, admission::Seats, watch::Watch};
+    use crate::{NetworkConfig, OutboundId, admission::ConnectionLimits, watch::NetworkWatch};
 
     #[tokio::test]
     async fn after_a_change_a_link_that_does_not_answer_is_given_up_and_others_stay() {
         let (sender, mut events) = mpsc::channel(8);
-        let mut driver =
-            SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let mut driver = SwarmLoop::new(
+            NetworkConfig::default(),
+            ConnectionLimits::default(),
+            sender,
+        )
+        .unwrap();
         let start = Instant::now();
         let peers = [(); 5].map(|()| PeerId::random());
         let [silent, answering, pairing, asked_later, _idle] =
@@ -85,20 +92,20 @@ mod tests {
             (pairing, Channel::Pair),
         ] {
             driver
-                .request(OutboundId(link.0), link, channel, vec![1])
+                .send_request(OutboundId(link.0), link, channel, vec![1])
                 .unwrap();
         }
 
-        driver.watch = Watch::of_another_network(start);
+        driver.watch = NetworkWatch::of_another_network(start);
         let now = start + limits::WATCH_INTERVAL;
-        driver.look_for_change(now);
+        driver.check_for_change(now);
         assert_eq!(events.try_recv(), Ok(NetworkEvent::Changed));
 
-        driver.heard_from(&peers[1]);
-        driver.give_up_silent_links(now);
+        driver.mark_alive(&peers[1]);
+        driver.close_silent_links(now);
         assert!(events.try_recv().is_err());
 
-        driver.give_up_silent_links(now + limits::DOUBTED_ANSWER);
+        driver.close_silent_links(now + limits::DOUBTED_LINK_TIMEOUT);
         assert_eq!(
             events.try_recv(),
             Ok(NetworkEvent::LinkDown { link: silent })
@@ -106,11 +113,11 @@ mod tests {
 
         for link in [answering, asked_later] {
             driver
-                .request(OutboundId(link.0 + 10), link, Channel::Session, vec![1])
+                .send_request(OutboundId(link.0 + 10), link, Channel::Session, vec![1])
                 .unwrap();
         }
 
-        driver.give_up_silent_links(Instant::now() + limits::DOUBTED_ANSWER);
+        driver.close_silent_links(Instant::now() + limits::DOUBTED_LINK_TIMEOUT);
         assert_eq!(
             events.try_recv(),
             Ok(NetworkEvent::LinkDown { link: asked_later })

@@ -12,7 +12,7 @@ use libp2p::{
 };
 use tracing::debug;
 
-use super::{Open, SwarmLoop, without_key};
+use super::{OpenExchange, SwarmLoop, without_peer_id};
 use crate::{
     Channel, Exchange, NetworkEvent, Origin, RequestFailure, addresses,
     behaviour::BehaviourEvent,
@@ -28,8 +28,8 @@ type Event = SwarmEvent<BehaviourEvent>;
 
 impl SwarmLoop {
     /// Handles one event of the swarm.
-    pub(super) fn on_swarm(&mut self, event: Event) {
-        self.note_flushed(&event);
+    pub(super) fn on_swarm_event(&mut self, event: Event) {
+        self.track_flushed_answer(&event);
         match event {
             SwarmEvent::Behaviour(BehaviourEvent::Pair(event)) => {
                 self.on_exchange(Channel::Pair, event)
@@ -56,7 +56,7 @@ impl SwarmLoop {
                 };
                 self.on_established(peer_id, connection_id, origin);
                 if endpoint.is_listener()
-                    && let Some(state) = self.links.of_peer(&peer_id)
+                    && let Some(state) = self.links.by_peer_mut(&peer_id)
                 {
                     state.called_from = crate::reach::public_ip(endpoint.get_remote_address());
                 }
@@ -78,7 +78,7 @@ impl SwarmLoop {
                 address,
             } => {
                 self.listening.push((listener_id, address));
-                self.tell_listening();
+                self.report_listen_addresses();
             }
             SwarmEvent::ExpiredListenAddr {
                 listener_id,
@@ -86,19 +86,19 @@ impl SwarmLoop {
             } if !self.is_hidden => {
                 self.listening
                     .retain(|known| *known != (listener_id, address.clone()));
-                self.tell_listening();
+                self.report_listen_addresses();
             }
             SwarmEvent::ListenerClosed { listener_id, .. } if !self.is_hidden => {
                 self.listening
                     .retain(|(listener, _)| *listener != listener_id);
-                self.tell_listening();
+                self.report_listen_addresses();
             }
             _ => {}
         }
     }
 
     /// Stops waiting, at shutdown, for an answer that was sent or has failed.
-    pub(super) fn note_flushed(&mut self, event: &Event) {
+    pub(super) fn track_flushed_answer(&mut self, event: &Event) {
         let (channel, event) = match event {
             SwarmEvent::Behaviour(BehaviourEvent::Pair(event)) => (Channel::Pair, event),
             SwarmEvent::Behaviour(BehaviourEvent::Session(event)) => (Channel::Session, event),
@@ -111,29 +111,29 @@ impl SwarmLoop {
         }
     }
 
-    fn tell_listening(&mut self) {
-        self.routes = Routes::now();
+    fn report_listen_addresses(&mut self) {
+        self.routes = Routes::query();
         let own = self
             .listening
             .iter()
-            .map(|(_, address)| without_key(address));
-        let addresses = self.routes.best_first(own);
-        self.outbox.must(NetworkEvent::Listening { addresses });
+            .map(|(_, address)| without_peer_id(address));
+        let addresses = self.routes.sort_by_reachability(own);
+        self.outbox.send(NetworkEvent::Listening { addresses });
     }
 
     /// Polls the default routes. We are notified only of new addresses, and the routes change after
     /// those.
     pub(super) fn poll_routes(&mut self) {
-        let former = std::mem::replace(&mut self.routes, Routes::now());
+        let former = std::mem::replace(&mut self.routes, Routes::query());
         if former != self.routes && !self.listening.is_empty() {
-            self.tell_listening();
+            self.report_listen_addresses();
         }
     }
 
     /// Creates the link for a peer's first connection, and announces it to the engine. While that
     /// is far behind, a peer that called us is disconnected instead.
     fn on_established(&mut self, peer: PeerId, connection: ConnectionId, origin: Option<Origin>) {
-        let dialled = match self.dialling.established(connection) {
+        let dialled = match self.dials.on_established(connection) {
             Established::Won(outbound_id) => Some(outbound_id),
             Established::Foreign => None,
             Established::TooLate => {
@@ -142,14 +142,14 @@ impl SwarmLoop {
             }
         };
 
-        if self.links.of_peer(&peer).is_some() {
+        if self.links.by_peer_mut(&peer).is_some() {
             return;
         }
 
         let is_announced = dialled.is_some() || !self.outbox.is_overfull();
         let link = self.links.add(peer, is_announced, Instant::now());
         if is_announced {
-            self.outbox.must(NetworkEvent::LinkUp {
+            self.outbox.send(NetworkEvent::LinkUp {
                 link,
                 dialled,
                 origin,
@@ -164,19 +164,23 @@ impl SwarmLoop {
         let Some(state) = self.links.remove(&peer) else {
             return;
         };
-        for (_, open) in self.open.extract_if(|_, open| open.link == state.link) {
-            self.by_request.remove(&(open.channel, open.request));
+        for (_, open) in self
+            .open_exchanges
+            .extract_if(|_, open| open.link == state.link)
+        {
+            self.exchange_by_request
+                .remove(&(open.channel, open.request));
         }
-        if state.announced {
+        if state.is_announced {
             self.outbox
-                .must(NetworkEvent::LinkDown { link: state.link });
+                .send(NetworkEvent::LinkDown { link: state.link });
         }
     }
 
     fn on_exchange(&mut self, channel: Channel, event: ExchangesEvent) {
         match event {
             rr::Event::Message { peer, message, .. } => {
-                self.heard_from(&peer);
+                self.mark_alive(&peer);
                 match message {
                     rr::Message::Request {
                         request_id,
@@ -195,7 +199,7 @@ impl SwarmLoop {
                 request_id, error, ..
             } => self.on_request_failed(channel, request_id, &error),
             rr::Event::InboundFailure { request_id, .. } => {
-                if let Some(&exchange) = self.by_request.get(&(channel, request_id)) {
+                if let Some(&exchange) = self.exchange_by_request.get(&(channel, request_id)) {
                     drop(self.close_exchange(exchange));
                 }
             }
@@ -205,9 +209,9 @@ impl SwarmLoop {
 
     fn on_response(&mut self, channel: Channel, request: OutboundRequestId, response: Frame) {
         if matches!(response, Frame::Refused) {
-            self.watch.failed(Instant::now());
+            self.watch.record_failure(Instant::now());
         }
-        let Some(outbound_id) = self.settle(channel, request) else {
+        let Some(outbound_id) = self.finish_request(channel, request) else {
             return;
         };
 
@@ -215,7 +219,7 @@ impl SwarmLoop {
             outbound_id,
             reason,
         };
-        self.outbox.must(match response {
+        self.outbox.send(match response {
             Frame::Whole(bytes) => NetworkEvent::Answered { outbound_id, bytes },
             Frame::TooLarge { announced_bytes } => {
                 failed(RequestFailure::AnswerTooLarge { announced_bytes })
@@ -230,10 +234,10 @@ impl SwarmLoop {
         request: OutboundRequestId,
         error: &OutboundFailure,
     ) {
-        let Some(outbound_id) = self.settle(channel, request) else {
+        let Some(outbound_id) = self.finish_request(channel, request) else {
             return;
         };
-        self.watch.failed(Instant::now());
+        self.watch.record_failure(Instant::now());
 
         let reason = match error {
             OutboundFailure::DialFailure => RequestFailure::Gone,
@@ -241,22 +245,22 @@ impl SwarmLoop {
             OutboundFailure::UnsupportedProtocols => RequestFailure::Unsupported,
             OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => RequestFailure::Broken,
         };
-        self.outbox.must(NetworkEvent::Failed {
+        self.outbox.send(NetworkEvent::Failed {
             outbound_id,
             reason,
         });
     }
 
     /// Removes a finished request of ours and frees its slot in the window.
-    fn settle(
+    fn finish_request(
         &mut self,
         channel: Channel,
         request: OutboundRequestId,
     ) -> Option<super::OutboundId> {
         let (outbound_id, link) = self.requests.remove(&(channel, request))?;
-        if let Some((_, state)) = self.links.of_link(link) {
+        if let Some((_, state)) = self.links.by_link_mut(link) {
             state.requests -= 1;
-            state.used = Instant::now();
+            state.last_used_at = Instant::now();
         }
         Some(outbound_id)
     }
@@ -271,13 +275,17 @@ impl SwarmLoop {
         reply: ResponseChannel<Frame>,
     ) {
         let now = Instant::now();
-        let Some(state) = self.links.of_peer(&peer).filter(|state| state.announced) else {
+        let Some(state) = self
+            .links
+            .by_peer_mut(&peer)
+            .filter(|state| state.is_announced)
+        else {
             return;
         };
 
         let link = state.link;
-        state.used = now;
-        if !state.protected && !state.asks.take(now) {
+        state.last_used_at = now;
+        if !state.is_protected && !state.request_limit.try_take(now) {
             debug!(link = link.0, "refused: a stranger asks too often");
             return;
         }
@@ -289,7 +297,7 @@ impl SwarmLoop {
                     link = link.0,
                     announced_bytes, "refused: a message over the cap"
                 );
-                self.outbox.may(NetworkEvent::TooLarge {
+                self.outbox.try_send(NetworkEvent::TooLarge {
                     link,
                     channel,
                     announced_bytes,
@@ -305,29 +313,30 @@ impl SwarmLoop {
         }
 
         let exchange = Exchange(self.last_exchange + 1);
-        let reservation = bytes.room.clone();
+        let reservation = bytes.reservation.clone();
         let event = NetworkEvent::Request {
             link,
             exchange,
             channel,
             bytes,
         };
-        if !self.outbox.may(event) {
+        if !self.outbox.try_send(event) {
             debug!(link = link.0, "refused: the engine is behind");
             return;
         }
 
         state.exchanges += 1;
         self.last_exchange = exchange.0;
-        self.by_request.insert((channel, request), exchange);
-        let open = Open {
+        self.exchange_by_request
+            .insert((channel, request), exchange);
+        let open = OpenExchange {
             link,
             channel,
             request,
             reply,
-            _room: reservation,
+            _reservation: reservation,
         };
-        self.open.insert(exchange, open);
+        self.open_exchanges.insert(exchange, open);
     }
 
     fn on_gossip(&mut self, event: gossipsub::Event) {
@@ -340,7 +349,7 @@ impl SwarmLoop {
             return;
         };
 
-        let verdict = self.judge_hint(&propagation_source, message);
+        let verdict = self.validate_hint(&propagation_source, message);
         let gossip = &mut self.swarm.behaviour_mut().gossip;
         // This returns false if gossipsub has already dropped the message, which is then not
         // forwarded.
@@ -349,15 +358,15 @@ impl SwarmLoop {
 
     /// Passes a hint to the engine if it is valid and within the rate limits, and decides whether
     /// gossipsub forwards it.
-    fn judge_hint(&mut self, peer: &PeerId, message: gossipsub::Message) -> MessageAcceptance {
+    fn validate_hint(&mut self, peer: &PeerId, message: gossipsub::Message) -> MessageAcceptance {
         if !self.admit_hint(peer) {
             return MessageAcceptance::Ignore;
         }
 
         match topic_number(&message.topic) {
             Some(topic) if message.data.len() == limits::HINT_BYTES => {
-                self.outbox.hint(topic, message.data);
-                if self.carries {
+                self.outbox.try_send_hint(topic, message.data);
+                if self.forwards_hints {
                     MessageAcceptance::Accept
                 } else {
                     MessageAcceptance::Ignore
@@ -371,39 +380,39 @@ impl SwarmLoop {
     /// that floods us is muted or disconnected.
     fn admit_hint(&mut self, peer: &PeerId) -> bool {
         let now = Instant::now();
-        let is_total_exceeded = !self.hints.take(now);
-        let Some(state) = self.links.of_peer(peer) else {
+        let is_total_exceeded = !self.hint_limit.try_take(now);
+        let Some(state) = self.links.by_peer_mut(peer) else {
             return false;
         };
-        let is_muted = state.silent_until.is_some();
+        let is_muted = state.muted_until.is_some();
 
-        let is_heavy_stranger =
-            !state.protected && state.hints.lacks(now) >= f64::from(limits::HINTS_HEAVY);
+        let is_heavy_stranger = !state.is_protected
+            && state.hint_limit.missing_tokens(now) >= f64::from(limits::HINTS_HEAVY);
         if is_total_exceeded && is_heavy_stranger && !is_muted {
             debug!(
                 link = state.link.0,
                 "too many hints, and many of this stranger's"
             );
-            state.silent_until = Some(now + self.pacing.flood_silence);
+            state.muted_until = Some(now + self.pacing.flood_silence);
             self.graylist(peer);
             return false;
         }
 
-        if state.hints.take(now) {
+        if state.hint_limit.try_take(now) {
             return true;
         }
 
-        if state.hints.overdrawn() >= limits::HINTS_OVERDRAWN_MAX && !is_muted {
+        if state.hint_limit.refusals() >= limits::HINTS_OVERDRAWN_MAX && !is_muted {
             debug!(
                 link = state.link.0,
-                protected = state.protected,
+                protected = state.is_protected,
                 "a flood of hints"
             );
-            state.silent_until = Some(now + self.pacing.flood_silence);
-            if state.protected {
+            state.muted_until = Some(now + self.pacing.flood_silence);
+            if state.is_protected {
                 self.graylist(peer);
             } else {
-                self.swarm.behaviour().admission.fine(peer);
+                self.swarm.behaviour().admission.penalize(peer);
                 let _ = self.swarm.disconnect_peer_id(*peer);
             }
         }
@@ -423,13 +432,19 @@ mod tests {
     use tokio::sync::mpsc;
 
     use super::*;
-    use crate::{DialFailure, NetworkCommand, NetworkConfig, OutboundId, admission::Seats};
+    use crate::{
+        DialFailure, NetworkCommand, NetworkConfig, OutboundId, admission::ConnectionLimits,
+    };
 
     #[tokio::test]
     async fn an_address_that_the_machine_lost_is_told_no_more() {
         let (sender, mut events) = mpsc::channel(8);
-        let mut driver =
-            SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let mut driver = SwarmLoop::new(
+            NetworkConfig::default(),
+            ConnectionLimits::default(),
+            sender,
+        )
+        .unwrap();
         let listener_id = ListenerId::next();
         let [home, train] =
             ["/ip4/192.168.1.20/tcp/1", "/ip4/192.168.7.7/tcp/1"].map(|one| one.parse().unwrap());
@@ -437,12 +452,12 @@ mod tests {
             listener_id,
             address: address.clone(),
         };
-        driver.on_swarm(came(&home));
-        driver.on_swarm(SwarmEvent::ExpiredListenAddr {
+        driver.on_swarm_event(came(&home));
+        driver.on_swarm_event(SwarmEvent::ExpiredListenAddr {
             listener_id,
             address: home.clone(),
         });
-        driver.on_swarm(came(&train));
+        driver.on_swarm_event(came(&train));
         for told in [vec![home.to_string()], vec![], vec![train.to_string()]] {
             assert!(events.try_recv() == Ok(NetworkEvent::Listening { addresses: told }));
         }
@@ -451,23 +466,27 @@ mod tests {
     #[tokio::test]
     async fn a_new_address_is_told_in_the_order_of_the_ways_that_the_machine_has_with_it() {
         assert!(
-            !Routes::now().lead_nowhere(),
+            !Routes::query().lack_default_route(),
             "this test needs a default route"
         );
 
         let (sender, _events) = mpsc::channel(8);
-        let mut driver =
-            SwarmLoop::new(NetworkConfig::default(), Seats::default(), sender).unwrap();
+        let mut driver = SwarmLoop::new(
+            NetworkConfig::default(),
+            ConnectionLimits::default(),
+            sender,
+        )
+        .unwrap();
 
         // Simulate the state between two networks.
         driver.routes = Routes::default();
         let address = "/ip4/192.168.7.7/tcp/1".parse().unwrap();
-        driver.on_swarm(SwarmEvent::NewListenAddr {
+        driver.on_swarm_event(SwarmEvent::NewListenAddr {
             listener_id: ListenerId::next(),
             address,
         });
         assert!(
-            !driver.routes.lead_nowhere(),
+            !driver.routes.lack_default_route(),
             "the address that others reach is told behind those of containers"
         );
     }
@@ -475,7 +494,7 @@ mod tests {
     #[tokio::test]
     async fn a_way_out_that_came_after_the_addresses_is_noticed_before_a_peer_sends_us_anywhere() {
         assert!(
-            !Routes::now().lead_nowhere(),
+            !Routes::query().lack_default_route(),
             "this test needs a default route"
         );
 
@@ -484,7 +503,7 @@ mod tests {
             listen: vec!["/ip4/0.0.0.0/tcp/0".to_owned()],
             ..NetworkConfig::default()
         };
-        let mut driver = SwarmLoop::new(config, Seats::default(), sender).unwrap();
+        let mut driver = SwarmLoop::new(config, ConnectionLimits::default(), sender).unwrap();
 
         // Simulate a machine that has just got its address and has no route yet.
         driver.routes = Routes::default();

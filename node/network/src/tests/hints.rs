@@ -273,15 +273,15 @@ async fn hints_over_a_neighbours_rate_are_not_passed_on() {
 
 #[tokio::test]
 async fn a_proven_peer_that_flooded_is_heard_again_after_a_while() {
-    let pacing = Pacing {
+    let pacing = NetworkTiming {
         flood_silence: Duration::from_millis(100),
         stranger_idle: DEADLINE,
-        ..Pacing::default()
+        ..NetworkTiming::default()
     };
     let listen = vec![TCP.to_owned()];
     let mut node = Node::start(NetworkConfig {
         listen,
-        carry_for_others: true,
+        forwards_hints: true,
         pacing,
         ..NetworkConfig::default()
     })
@@ -355,16 +355,16 @@ async fn when_too_many_hints_come_strangers_with_many_are_silenced_and_those_wit
     let listen = vec![TCP.to_owned()];
     let config = NetworkConfig {
         listen,
-        carry_for_others: true,
+        forwards_hints: true,
         ..NetworkConfig::default()
     };
     let many = limits::HINTS_HEAVY * 2;
-    let seats = Seats {
-        hints: Pace {
+    let seats = ConnectionLimits {
+        hints: Rate {
             burst: many * 2,
             per_second: 0,
         },
-        ..Seats::default()
+        ..ConnectionLimits::default()
     };
     let mut node = Node::seated(config, seats).await;
     let mut peers = Vec::new();

@@ -96,9 +96,9 @@ async fn dials_that_failed_leave_their_places_to_others() {
 async fn a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline() {
     let mute = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("/ip4/127.0.0.1/tcp/{}", mute.local_addr().unwrap().port());
-    let pacing = Pacing {
+    let pacing = NetworkTiming {
         connect_timeout: Duration::from_millis(300),
-        ..Pacing::default()
+        ..NetworkTiming::default()
     };
     let mut node = Node::start(NetworkConfig {
         pacing,
@@ -117,9 +117,9 @@ async fn only_the_first_dial_of_typed_addresses_is_repeated_and_only_if_it_stall
         mute.local_addr().unwrap().port()
     )];
     let connections = || std::iter::from_fn(|| mute.accept().ok()).count();
-    let pacing = Pacing {
+    let pacing = NetworkTiming {
         connect_timeout: Duration::from_secs(1),
-        ..Pacing::default()
+        ..NetworkTiming::default()
     };
     let mut node = Node::start(NetworkConfig {
         pacing,
@@ -295,7 +295,8 @@ async fn restarted(listen: &[String]) -> Node {
     tokio::time::timeout(DEADLINE, async {
         loop {
             let (sender, events) = mpsc::channel(256);
-            if let Ok(commands) = driver::start(config.clone(), Seats::default(), sender) {
+            if let Ok(commands) = driver::start(config.clone(), ConnectionLimits::default(), sender)
+            {
                 return Node {
                     commands,
                     events,
@@ -396,10 +397,10 @@ async fn a_driver_whose_engine_is_gone_says_goodbye_by_itself() {
 async fn a_link_that_answers_no_ping_ends() {
     let mut shop = Node::listening(&[TCP]).await;
     let wire = Wire::to(&shop.addresses[0]).await;
-    let pacing = Pacing {
+    let pacing = NetworkTiming {
         ping_interval: Duration::from_millis(100),
         ping_timeout: Duration::from_millis(200),
-        ..Pacing::default()
+        ..NetworkTiming::default()
     };
     let mut alice = Node::start(NetworkConfig {
         pacing,

@@ -140,18 +140,18 @@ async fn a_stranger_with_too_many_streams_is_cut_and_its_address_waits() {
     for (transport, other_way) in [(TCP, QUIC), (QUIC, TCP)] {
         let listen = vec![transport.to_owned(), other_way.to_owned()];
         // The buckets don't refill, so only the streams change them.
-        let address = Pace {
+        let address = Rate {
             per_second: 0,
-            ..Seats::default().address
+            ..ConnectionLimits::default().address
         };
-        let streams = Pace {
+        let streams = Rate {
             per_second: 0,
-            ..Seats::default().streams
+            ..ConnectionLimits::default().streams
         };
-        let seats = Seats {
+        let seats = ConnectionLimits {
             address,
             streams,
-            ..Seats::default()
+            ..ConnectionLimits::default()
         };
 
         let mut node = Node::seated(

@@ -98,7 +98,7 @@ async fn who_was_proven_is_a_stranger_when_it_comes_again() {
     };
     let mut node = Node::seated(
         config,
-        Seats {
+        ConnectionLimits {
             strangers_in: 1,
             ..from_everywhere()
         },
@@ -199,16 +199,16 @@ async fn strangers_of_one_address_do_not_take_all_seats() {
         listen: vec![TCP.to_owned()],
         ..NetworkConfig::default()
     };
-    let often = Pace {
+    let often = Rate {
         burst: 1_000,
         per_second: 0,
     };
     let mut node = Node::seated(
         config,
-        Seats {
+        ConnectionLimits {
             address: often,
             newcomers: often,
-            ..Seats::default()
+            ..ConnectionLimits::default()
         },
     )
     .await;
@@ -237,12 +237,12 @@ async fn peers_behind_one_address_come_as_often_as_they_like_and_strangers_do_no
         listen: vec![TCP.to_owned()],
         ..NetworkConfig::default()
     };
-    let seats = Seats {
-        address: Pace {
+    let seats = ConnectionLimits {
+        address: Rate {
             burst: 2,
             per_second: 0,
         },
-        ..Seats::default()
+        ..ConnectionLimits::default()
     };
     let mut node = Node::seated(config, seats).await;
     let mut peers = dialers(4).await;
@@ -278,9 +278,9 @@ async fn proven_peers_too_have_an_end() {
     };
     let mut node = Node::seated(
         config,
-        Seats {
+        ConnectionLimits {
             all: 3,
-            ..Seats::default()
+            ..ConnectionLimits::default()
         },
     )
     .await;
@@ -337,9 +337,9 @@ async fn a_large_process_still_takes_connections_and_makes_them() {
 #[tokio::test]
 async fn an_idle_stranger_is_closed_and_a_proven_peer_is_not() {
     let listen = vec![TCP.to_owned()];
-    let pacing = Pacing {
+    let pacing = NetworkTiming {
         stranger_idle: Duration::from_millis(400),
-        ..Pacing::default()
+        ..NetworkTiming::default()
     };
     let mut node = Node::start(NetworkConfig {
         listen,
@@ -372,9 +372,9 @@ async fn a_second_connection_of_one_peer_gives_way_to_the_first_of_another() {
     };
     let mut node = Node::seated(
         config,
-        Seats {
+        ConnectionLimits {
             all: 2,
-            ..Seats::default()
+            ..ConnectionLimits::default()
         },
     )
     .await;

@@ -449,7 +449,7 @@ async fn an_engine_that_takes_no_events_is_listened_to_and_strangers_are_turned_
     };
 
     // Each of these causes an event that must not be dropped.
-    let count = (limits::EVENTS_KEPT + limits::COMMANDS_WAITING * 2) as u64;
+    let count = (limits::EVENT_BACKLOG_MAX + limits::COMMANDS_WAITING * 2) as u64;
     let speaks = async {
         for outbound_id in (0..count).map(OutboundId) {
             let request = NetworkCommand::Request {
@@ -537,9 +537,9 @@ async fn an_engine_that_is_behind_costs_peers_a_refusal_and_no_link() {
 #[tokio::test]
 async fn a_request_without_an_answer_times_out_on_both_sides() {
     let listen = vec![TCP.to_owned()];
-    let pacing = Pacing {
+    let pacing = NetworkTiming {
         request_timeout: Duration::from_millis(300),
-        ..Pacing::default()
+        ..NetworkTiming::default()
     };
     let mut shop = Node::start(NetworkConfig {
         listen,

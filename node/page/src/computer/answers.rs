@@ -2,7 +2,9 @@
 //! what is missing.
 
 use allod_api::{ComputedAnswerJson, ListComputedAnswers, Text, Time};
-use allod_messages::{answers, insights::figures::month, letter_format::long_date, things::ME};
+use allod_messages::{
+    answers, fields::ME, insights::figures::format_month, letter_format::long_date,
+};
 use allod_protocol::model::market::ComputedAnswer;
 use jiff::civil::Date;
 use maud::{Markup, html};
@@ -62,7 +64,7 @@ fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Da
                 @let value = answers::json_value(lang(), answer, value);
                 p.yours { @if is_held { (marked(&value)) } @else { (value) } }
                 p.small.soft {
-                    (say(format!("answers-from-{}", answers::key(answer))))
+                    (say(format!("answers-from-{}", answers::id_suffix(answer))))
                     @if item.fixed { " " (say("answers-page-fixed")) }
                     @if item.delicate { " " (say("answers-page-delicate")) }
                 }
@@ -70,7 +72,7 @@ fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Da
                 (lack(item.missing.as_text()))
             }
             @for grant in loans {
-                @let month = month(&locale(), lent_in(grant.from));
+                @let month = format_month(&locale(), lent_in(grant.from));
                 p.small {
                     (msg!("answers-page-holder", peer = company(&grant.peer), month))
                     " "

@@ -10,7 +10,7 @@ use allod_api::{
     RemoveAgent, RevokePeer, Text, UsedJson,
 };
 use allod_formats::time_text;
-use allod_messages::{assistants::setup::snippets, things::selector_label};
+use allod_messages::{assistants::setup::snippets, fields::selector_label};
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{AskState, GrantState},
@@ -23,8 +23,8 @@ use self::shown::{goes_to, may_keep, passphrase, path, when, wrong};
 use crate::{
     computer::places::back_to_companies,
     framework::{
-        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi,
-        company_path, go, marked, mention_own, parts::*, texts, time,
+        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, as_strs, bdi,
+        company_path, go, marked, mention_own, parts::*, timestamp_of,
     },
     server::auth::ASSISTANTS,
 };
@@ -80,7 +80,10 @@ impl Week {
             .collect();
         Ok(Self {
             has,
-            until: grants.iter().filter_map(|grant| time(&grant.until)).max(),
+            until: grants
+                .iter()
+                .filter_map(|grant| timestamp_of(&grant.until))
+                .max(),
             reads,
         })
     }
@@ -129,7 +132,7 @@ impl Week {
                 count
             );
             let reason = msg!("agent-quoted", reason = ask.reason.as_text());
-            let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
+            let at = timestamp_of(at).filter(|at| at.after(WEEK) >= time_text::now())?;
             Some((at, html! { (said) " " (soft(reason)) }))
         };
 
@@ -173,7 +176,7 @@ async fn new(context: PageContext) -> PageResult {
     // Without the passphrase this request connects nothing. Its error shows whether this home can
     // have an assistant.
     let tried = context.try_call(AddAgent::new(&name, RUNS_HERE)).await;
-    let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
+    let Some(error) = tried.err().filter(|error| !error.needs_passphrase()) else {
         return form(&context, &FormData::of(&[("name", &name)]), None);
     };
 
@@ -282,7 +285,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let week = Week::of(&context, &agent).await?;
     let mut asks = context.all(ListAsks::new().direction(AskWay::In)).await?;
     asks.retain(|ask| ask.peer == name);
-    let has = texts(&week.has);
+    let has = as_strs(&week.has);
     let values = if has.is_empty() {
         Vec::new()
     } else {

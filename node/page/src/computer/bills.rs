@@ -10,7 +10,7 @@ use allod_api::{
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
-    things::parts,
+    fields::split_path,
 };
 use maud::{Markup, Render, html};
 
@@ -18,7 +18,7 @@ use crate::{
     computer::files,
     framework::{
         Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Select, Tab,
-        about_peers, bdi, company_path, indexed, late, parts::*, record_path, search_form,
+        about_peers, bdi, company_path, indexed, parts::*, record_path, search_form, warning_span,
     },
 };
 
@@ -152,7 +152,7 @@ fn document_list(documents: &[DocumentJson]) -> Markup {
 /// Renders who would get these waiting documents, and the button that accepts them.
 async fn consent(context: &PageContext, waiting: &[DocumentJson]) -> Result<Markup, PageError> {
     let lent = Lent::all(context).await?;
-    let holders = lent.having(|selector| matches!(parts(selector), (DOCUMENT_KIND, "*", _)));
+    let holders = lent.having(|selector| matches!(split_path(selector), (DOCUMENT_KIND, "*", _)));
     let holders: Vec<&str> = holders
         .iter()
         .map(|holding| holding.peer.as_str())
@@ -237,7 +237,7 @@ fn screen(
         } (debt::text(one)) }
         div.actions {
             (link_to(record_path(&one.document), "documents-record"))
-            (link_to(Url::new("/remove").with("path", &one.document), "page-remove-do"))
+            (link_to(Url::new("/remove").with_param("path", &one.document), "page-remove-do"))
         }
         @if one.confirmed {
             (context.actions_form(one.path() + "/confirm", value_button("undo", "true", "documents-confirm-undo")))
@@ -316,7 +316,7 @@ fn correction(
         "author" => !one.from_shop,
         _ => true,
     };
-    let value = |name: &str| match (&refused, one.value(name)) {
+    let value = |name: &str| match (&refused, one.field_value(name)) {
         (Some((sent, _)), _) => sent.one(name).to_owned(),
         (None, Some(amount)) if matches!(name, "amount" | "payable") => locale().amount(amount),
         (None, value) => value.unwrap_or_default().to_owned(),
@@ -335,7 +335,7 @@ fn correction(
         details #correct open[has_guesses || refused.is_some()] {
             (summary_line("documents-correct"))
             (context.opened_form(one.path() + "/correct", html! {
-                @if let Some((_, why)) = &refused { p role="alert" { (late(why)) } }
+                @if let Some((_, why)) = &refused { p role="alert" { (warning_span(why)) } }
                 @if has_guesses { (paragraph("documents-correct-guessed")) }
                 div.filters {
                     @for name in DOCUMENT_FIELDS.map(|(name, _)| name).into_iter().filter(is_offered) {
@@ -373,7 +373,7 @@ async fn correct(context: PageContext, id: String, sent: FormData) -> PageResult
 
     let values = taken
         .into_iter()
-        .filter(|(name, value)| value != one.value(name).unwrap_or_default())
+        .filter(|(name, value)| value != one.field_value(name).unwrap_or_default())
         .collect();
     match context
         .try_call(CorrectDocument {
@@ -457,7 +457,7 @@ pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageE
                     }
                 }
                 @if own.len().max(claimed.len()) > OF_COMPANY_SHOWN {
-                    @let more = Url::new("/documents").with("company", id);
+                    @let more = Url::new("/documents").with_param("company", id);
                     (link_line(more, msg!("documents-all-of-company", count = all.len())))
                 }
             }
@@ -468,7 +468,7 @@ pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageE
 /// Renders a document's warnings and the link to its screen, for the screen of its record.
 pub async fn of_record(context: &PageContext, record: &str) -> Result<Markup, PageError> {
     if context.is_company()
-        || ![DOCUMENT_KIND, WAITING_DOCUMENT_KIND, INVOICE_KIND].contains(&parts(record).0)
+        || ![DOCUMENT_KIND, WAITING_DOCUMENT_KIND, INVOICE_KIND].contains(&split_path(record).0)
     {
         return Ok(Markup::default());
     }

@@ -93,7 +93,7 @@ async fn close_first(context: PageContext, id: String) -> PageResult {
             @if !wish.sent_to.is_empty() || !wish.markets.is_empty() { (paragraph("wishes-page-close-told")) }
             @if wish.is_waiting() { (bold_line("wishes-page-close-choice")) }
         }
-        (context.confirm(path(&id).word("close"), &[], "wishes-page-close", home, "page-not-now"))
+        (context.confirm(path(&id).literal_segment("close"), &[], "wishes-page-close", home, "page-not-now"))
     })
 }
 

@@ -54,7 +54,7 @@ fn item(check: &CheckJson) -> Option<Item> {
         _ => return None,
     };
 
-    let line = locale().terminal(Message::new(&check.id, Facts::of_map(&check.facts)))?;
+    let line = locale().terminal_line(Message::new(&check.id, Facts::from_map(&check.facts)))?;
     let item = Item::new(rank, title, link, html! { (line) }).cause(&check.detail);
     Some(if check.name == "redundancy" {
         item.done_as("page-today-ignore")

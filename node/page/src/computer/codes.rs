@@ -14,7 +14,7 @@ use crate::{
         ask_form::{self, Wish},
         bdi, company_places, nothing_there,
         parts::*,
-        time,
+        timestamp_of,
     },
     pairing::drawn,
 };
@@ -39,7 +39,7 @@ async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageEr
 }
 
 fn path(code: &CodeJson) -> Url {
-    Url::new("/code").part(&code.id)
+    Url::new("/code").segment(&code.id)
 }
 
 async fn list(context: PageContext) -> PageResult {
@@ -62,10 +62,10 @@ async fn list(context: PageContext) -> PageResult {
                 (warning(code))
                 (picture(code))
                 (request(code))
-                details { (summary_line("page-code-as-text")) p.opened.code { (code.drawn()) } }
+                details { (summary_line("page-code-as-text")) p.opened.code { (code.qr_text()) } }
                 div.actions {
                     (button_to(path(code), "page-code-print"))
-                    @if context.is_owner() { (link_to(path(code).word("withdraw"), "page-code-withdraw")) }
+                    @if context.is_owner() { (link_to(path(code).literal_segment("withdraw"), "page-code-withdraw")) }
                 }
             }
         }
@@ -78,7 +78,7 @@ async fn list(context: PageContext) -> PageResult {
 }
 
 fn picture(code: &CodeJson) -> Markup {
-    html! { div.qr role="img" aria-label=(say_text("page-code-picture")) { (drawn(code.drawn())) } }
+    html! { div.qr role="img" aria-label=(say_text("page-code-picture")) { (drawn(code.qr_text())) } }
 }
 
 /// Says from where the code works, as far as its addresses tell.
@@ -92,7 +92,7 @@ fn warning(code: &CodeJson) -> Markup {
         @if let Some(risk) = &code.risk {
             div.note.bad[*risk == CodeRisk::Down] { p { (say(format!("code-risk-{risk}"))) } }
         }
-        @if let Some(id) = code.phones_message() {
+        @if let Some(id) = code.phones_message_id() {
             @if code.dead_for_phones { div.note.bad { (paragraph(id)) } } @else { (aside(id)) }
         }
     }
@@ -106,7 +106,7 @@ fn request(code: &CodeJson) -> Markup {
 
     let named = |selectors| all_names(labels(&locale(), selectors));
     let purpose = format!("purpose-{}", ask.purpose.as_text());
-    let lasts = match (ask.lasts_s, time(&ask.until)) {
+    let lasts = match (ask.lasts_s, timestamp_of(&ask.until)) {
         (Some(seconds), None) => say(msg!("page-code-days", count = seconds.div_ceil(DAY_S))),
         (None, None) => say("page-code-no-end"),
         (_, until) => locale().until(until),
@@ -115,7 +115,10 @@ fn request(code: &CodeJson) -> Markup {
         dl.record {
             @if !ask.selectors.is_empty() { (detail("page-code-needed", named(&ask.selectors))) }
             @if !ask.optional.is_empty() { (detail("page-code-optional", named(&ask.optional))) }
-            (detail("page-code-purpose", if locale().has(&purpose) { say(purpose) } else { bdi(ask.purpose.as_text()) }))
+            (detail(
+                "page-code-purpose",
+                if locale().has(&purpose) { say(purpose) } else { bdi(ask.purpose.as_text()) }
+            ))
             (detail("page-code-lasts", lasts))
         }
     }
@@ -213,7 +216,7 @@ async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
         (back("/code", "page-place-code"))
         (heading("page-code-withdraw-title", "page-code-withdraw-how"))
         (request(&code))
-        (context.confirm(path(&code).word("withdraw"), &[], "page-code-withdraw", "/code", "page-code-keep"))
+        (context.confirm(path(&code).literal_segment("withdraw"), &[], "page-code-withdraw", "/code", "page-code-keep"))
     })
 }
 

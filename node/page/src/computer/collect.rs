@@ -5,8 +5,8 @@ use std::path::{MAIN_SEPARATOR_STR, PathBuf, is_separator};
 use allod_api::{
     AddFolder, CollectWaitingJson, CollectedJson, ListFolders, RemoveFolder, RetryFile,
 };
-use allod_client::{ClientError, Typed};
-use allod_platform::{file::canonical, shell::typed_path};
+use allod_client::{ClientError, JsonRequest};
+use allod_platform::{file::canonical, shell::resolve_typed_path};
 use maud::{Markup, html};
 
 use crate::framework::{
@@ -49,7 +49,7 @@ fn why(waiting: &CollectWaitingJson) -> Markup {
     {
         file += &format!(" ({inside})");
     }
-    say(msg!(waiting.why.message(), file))
+    say(msg!(waiting.why.message_id(), file))
 }
 
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
@@ -61,7 +61,7 @@ pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
     };
     let offered = USUAL
         .iter()
-        .filter(|(path, _)| canonical(&typed_path(path)).is_ok_and(is_new));
+        .filter(|(path, _)| canonical(&resolve_typed_path(path)).is_ok_and(is_new));
 
     Ok(html! {
         section.part #folders {
@@ -137,7 +137,7 @@ async fn retry(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.tell("/import", msg!("collect-retried", file = last_part(file))))
 }
 
-async fn change<R: Typed>(
+async fn change<R: JsonRequest>(
     context: &PageContext,
     sent: &FormData,
     request: fn(String) -> R,
@@ -146,7 +146,7 @@ async fn change<R: Typed>(
     let Some(typed) = sent.some("folder") else {
         return Ok(go("/import"));
     };
-    let folder = typed_path(typed).display().to_string();
+    let folder = resolve_typed_path(typed).display().to_string();
     context
         .call_or_back(request(folder.clone()), "/import")
         .await?;

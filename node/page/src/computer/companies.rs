@@ -18,11 +18,11 @@ use std::{cmp::Reverse, collections::HashSet, time::Duration};
 use allod_api::{
     CompanyJson, KnownBy, ListCompanies, ListRights, NoteCompany, OrText, RemoveCompany,
     RequestDirection, RequestJson, RequestState, ShowCompany, Url, Who,
-    things::{answers, is_path, known, thing},
+    data_categories::{category_names, category_of, is_path, matches_query},
 };
 use allod_client::ClientError;
 use allod_formats::time_text;
-use allod_messages::things::{is_mine, selector_label, yours};
+use allod_messages::fields::{is_own_detail, selector_label, your_label};
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, html};
 
@@ -31,7 +31,7 @@ use crate::{
     computer::places::back_to_companies,
     framework::{
         FormData, Item, Lent, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi,
-        company, company_path, go, marked, parts::*, time,
+        company, company_path, go, marked, parts::*, timestamp_of,
     },
 };
 
@@ -115,8 +115,10 @@ fn due(request: &RequestJson) -> Markup {
 /// Names a thing for use in a sentence, such as "your address".
 fn in_sentence(what: &str) -> String {
     match what {
-        _ if known().any(|known| known == what) => say_text(format!("companies-your-{what}")),
-        _ if is_mine(what) => yours(&locale(), &selector_label(&locale(), what)),
+        _ if category_names().any(|known| known == what) => {
+            say_text(format!("companies-your-{what}"))
+        }
+        _ if is_own_detail(what) => your_label(&locale(), &selector_label(&locale(), what)),
         _ => label(what),
     }
 }
@@ -124,7 +126,9 @@ fn in_sentence(what: &str) -> String {
 /// Names a thing for use as a label, such as "Address".
 fn label(what: &str) -> String {
     match what {
-        _ if known().any(|known| known == what) => say_text(format!("companies-thing-{what}")),
+        _ if category_names().any(|known| known == what) => {
+            say_text(format!("companies-thing-{what}"))
+        }
         _ if is_path(what) => selector_label(&locale(), what),
         _ => what.to_owned(),
     }
@@ -161,7 +165,7 @@ pub fn company_list(list: &[CompanyJson], requests: &[RequestJson]) -> Markup {
                 p.end.until {
                     @if let Some(request) = requests.iter().find(|request| went_to(request, one)) {
                         (due(request))
-                    } @else if let Some(first) = time(&one.first) {
+                    } @else if let Some(first) = timestamp_of(&one.first) {
                         (msg!("page-register-since", month = locale().month(first)))
                     }
                 }
@@ -209,7 +213,7 @@ pub fn section(
             }
             p.actions {
                 @if !searched.is_empty() {
-                    (link_to(Url::new("/companies/search").with("q", searched), "page-directory-search"))
+                    (link_to(Url::new("/companies/search").with_param("q", searched), "page-directory-search"))
                 } @else {
                     a href="/companies/find" {
                         (say(if list.is_empty() { "page-register-find" } else { "page-register-find-others" }))
@@ -228,8 +232,8 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     all.sort_by_cached_key(|one| sure_count(one) == 0);
     // People and assistants borrow too, and are not in the register.
     let lent = Lent::all(context).await?;
-    let mut others = lent.having(|it| answers(it, what));
-    let recipients = lent.recipients(|it| answers(it, what));
+    let mut others = lent.having(|it| matches_query(it, what));
+    let recipients = lent.recipients(|it| matches_query(it, what));
     let listed: HashSet<_> = all.iter().flat_map(|one| &one.peers).collect();
     others.retain(|other| !listed.contains(&other.peer));
     let names = all_of(others.iter().map(|other| company(&other.peer)));
@@ -237,7 +241,11 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     let shown = context.paged(&all);
     let count = all.partition_point(is_sure);
     let (sure, maybe) = shown.split_at(shown.partition_point(is_sure));
-    let name = in_sentence(if is_path(what) { what } else { thing(what) });
+    let name = in_sentence(if is_path(what) {
+        what
+    } else {
+        category_of(what)
+    });
     let possible = all.len() + recipients.len();
     let (id, count) = if count == 0 {
         ("page-having-maybe-title", possible)
@@ -306,7 +314,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let is_recent = |first: Timestamp| now.since(first) < NEW_FOR && first.since(now) < NEW_FOR;
     let mut new: Vec<_> = all
         .iter()
-        .filter(|one| time(&one.first).is_some_and(is_recent))
+        .filter(|one| timestamp_of(&one.first).is_some_and(is_recent))
         .collect();
     new.sort_by_key(|one| Reverse(&one.first));
     let several = msg!("page-register-news", count = new.len());

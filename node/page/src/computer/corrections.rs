@@ -174,7 +174,10 @@ pub async fn unknown_payees(context: &PageContext) -> Result<Markup, PageError> 
                 h2 { (unknown_title(&unknown)) }
                 p { (unknown_line(&unknown)) }
                 div.actions {
-                    (second_button_to(Url::new(UNKNOWN_PATH).with("back", &context.here()), "corrections-unknown-do"))
+                    (second_button_to(
+                        Url::new(UNKNOWN_PATH).with_param("back", &context.here()),
+                        "corrections-unknown-do"
+                    ))
                     (link_to("/corrections", "corrections-title"))
                 }
             }

@@ -25,10 +25,12 @@ use allod_api::{
 use allod_formats::time_text::now;
 use allod_messages::{
     customers::purpose_name,
+    fields::{self, groups_of_fields, kind_label, split_path},
     rights,
-    things::{self, kind_label, of_fields, parts},
 };
-use allod_protocol::step::command::{AskState, GrantState, Mode, NodeKind, PeerState, Purge, Via};
+use allod_protocol::step::command::{
+    AskState, GrantState, Mode, NodeKind, PeerState, PurgeState, Via,
+};
 use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
@@ -43,7 +45,7 @@ use crate::{
     framework::{
         Choice, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi,
         company_path, concerns, covers, customer_path, go, lent::is_running, lent_row, marked,
-        mention_theirs, parts::*, record_path, take_back_path, time,
+        mention_theirs, parts::*, record_path, take_back_path, timestamp_of,
     },
     markets, peers,
     rights::queue,
@@ -116,7 +118,7 @@ impl Step {
 async fn open(context: &PageContext, id: &str) -> Result<PeerJson, PageError> {
     for_a_company(context, "/")?;
     let peer = context.peer(id).await?;
-    Locale::set_of_person(!peer.kind.is(NodeKind::Vendor));
+    Locale::set_of_person(!peer.kind.is(NodeKind::Company));
     Ok(peer)
 }
 
@@ -178,7 +180,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         .filter(|grant| is_running(grant))
         .collect_vec();
     let lent = loans.iter().flat_map(|loan| &loan.selectors).collect_vec();
-    let count = things::of_selectors(&locale(), &lent).len();
+    let count = fields::groups_of_selectors(&locale(), &lent).len();
     let heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
 
     context.screen(Tab::Customers, name).show(html! {
@@ -208,7 +210,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         (asked(&context, &peer, &dealings.asks))
         (records(&dealings, &grants))
         (given(&peer, &grants))
-        (link_line(Url::new("/audit").with("customer", &peer.id), "audit-title"))
+        (link_line(Url::new("/audit").with_param("customer", &peer.id), "audit-title"))
         (labels::section(&context, &peer, dealings.sharing_number))
     })
 }
@@ -246,7 +248,7 @@ fn requests(dealings: &DealingsJson) -> Markup {
                     @for one in &dealings.proposals {
                         li {
                             (link_to(crate::terms::path(&one.proposal), "page-serve-their-terms"))
-                            p { (say_about(&one.standing(), &one.who)) }
+                            p { (say_about(&one.state_message_id(), &one.who)) }
                         }
                     }
                 }
@@ -264,7 +266,7 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
             section.part #lent {
                 (subheading("page-serve-lends"))
                 (ledger(loans.iter().take(LINES), |loan| html! {
-                    @let until = match time(&loan.until) {
+                    @let until = match timestamp_of(&loan.until) {
                         None => say("page-serve-no-end"),
                         until => locale().until(until),
                     };
@@ -273,7 +275,7 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
                         (purpose(&loan.purpose)) ". "
                         (say(format!("page-serve-mode-{}", loan.mode)))
                     }
-                    @if time(&loan.lease_until).is_some_and(|until| until < now()) {
+                    @if timestamp_of(&loan.lease_until).is_some_and(|until| until < now()) {
                         (late_line(say_about("page-serve-unheard", &peer.peer)))
                     }
                 }))
@@ -319,7 +321,12 @@ async fn loans_digest(
 
     let mut digest = DefaultHasher::new();
     for loan in &loans {
-        (&loan.grant, &loan.selectors, time(&loan.last_delivery)).hash(&mut digest);
+        (
+            &loan.grant,
+            &loan.selectors,
+            timestamp_of(&loan.last_delivery),
+        )
+            .hash(&mut digest);
     }
     Ok(Some(format!("{:x}", digest.finish())))
 }
@@ -349,9 +356,9 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     // It is taken before the values, so that a change in between is not missed.
     let digest = loans_digest(&context, &peer, wanted).await?;
     let refresh = Url::new(&below(&peer, "values"))
-        .with("purpose", wanted)
-        .with("reason", sent.one("reason"))
-        .with_some("shown", digest.as_deref());
+        .with_param("purpose", wanted)
+        .with_param("reason", sent.one("reason"))
+        .with_optional_param("shown", digest.as_deref());
     let contact = context.call(ShowDealings::new(&peer.id)).await?.contact;
     let ReadLentJson {
         values,
@@ -368,7 +375,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     let mut lent_once = BTreeMap::<_, Vec<String>>::new();
 
     for one in values.into_iter().take(VALUES_SHOWN) {
-        if let Some(at) = time(&one.as_of) {
+        if let Some(at) = timestamp_of(&one.as_of) {
             lent_once.entry(at).or_default().push(one.path.clone());
         }
         fields.push(FieldJson {
@@ -379,7 +386,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         });
     }
 
-    let things = of_fields(&locale(), &things::in_order(&fields));
+    let things = groups_of_fields(&locale(), &fields::in_schema_order(&fields));
     context.question(Tab::Customers, &peer.peer).show(html! {
         (back_to(&peer))
         div.top data-refresh=(refresh.as_str()) {
@@ -390,14 +397,14 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
             (paragraph("page-serve-values-none"))
         } @else {
             @if contact.is_empty() {
-                dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
+                dl.record { @for thing in &things { (lent_row(&thing.label, &fields::shortened(&thing.value))) } }
             } @else {
                 (record::beside(&contact, &things, &fields))
             }
             @for (at, paths) in &lent_once {
                 p { (msg!("page-serve-values-as-of", things = mention_theirs(paths), day = *at)) }
             }
-            @if fields.iter().any(|field| parts(&field.path).0 == "answer") { (paragraph("answers-held")) }
+            @if fields.iter().any(|field| split_path(&field.path).0 == "answer") { (paragraph("answers-held")) }
             @if fields.iter().any(|field| allod_api::claims_age(&field.path)) { (bold_line("checked-their-word")) }
             p { (say_about("page-serve-values-counted", &peer.peer)) }
         }
@@ -437,8 +444,8 @@ fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
                     p.soft {
                         (purpose(&grant.purpose)) ". " (say(how)) " "
                         @match grant.purge.known() {
-                            Some(Purge::Confirmed) => (say("page-serve-dropped")),
-                            Some(Purge::Awaited) => (say("page-serve-dropping")),
+                            Some(PurgeState::Confirmed) => (say("page-serve-dropped")),
+                            Some(PurgeState::Awaited) => (say("page-serve-dropping")),
                             _ => {},
                         }
                         @for one in grant.recipients.iter().filter(|one| !one.passed.is_empty()) {
@@ -469,7 +476,7 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
                     p.soft {
                         (purpose(&ask.purpose)) ". "
                         (say(format!("page-serve-ask-{}", ask.state)))
-                        @if let Some(why) = &ask.declined_because { " " (quoted(&things::shortened(why))) }
+                        @if let Some(why) = &ask.declined_because { " " (quoted(&fields::shortened(why))) }
                     }
                     @if ask.state == AskState::Open {
                         form method="post" action=(context.to(below(peer, "withdraw"))) {
@@ -487,7 +494,7 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
 /// The company's records about the customer, besides its contact record and its checks.
 fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
     let is_shown_above = |first: &FieldJson| {
-        parts(&first.path).0 == allod_api::CHECK_KIND
+        split_path(&first.path).0 == allod_api::CHECK_KIND
             || dealings
                 .contact
                 .iter()
@@ -503,9 +510,11 @@ fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
             section.part #records {
                 (subheading("page-serve-records"))
                 (ledger(others, |fields| html! {
-                    @let (kind, id, _) = parts(&fields[0].path);
-                    @let shown = of_fields(&locale(), &things::in_order(fields)).into_iter().take(RECORD_VALUES_SHOWN);
-                    @let values = shown.map(|one| things::shortened(&one.value)).join(" · ");
+                    @let (kind, id, _) = split_path(&fields[0].path);
+                    @let shown = groups_of_fields(&locale(), &fields::in_schema_order(fields))
+                        .into_iter()
+                        .take(RECORD_VALUES_SHOWN);
+                    @let values = shown.map(|one| fields::shortened(&one.value)).join(" · ");
                     div.row {
                         a href=(record_path(&format!("{kind}/{id}"))) {
                             (bdi(&kind_label(&locale(), kind))) " · " (bdi(id))
@@ -537,7 +546,7 @@ fn given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
             section.part #given {
                 (subheading("page-serve-gives"))
                 (ledger(shown, |grant| html! {
-                    @let kinds = grant.selectors.iter().map(|selector| parts(selector).0).sorted().dedup();
+                    @let kinds = grant.selectors.iter().map(|selector| split_path(selector).0).sorted().dedup();
                     @let kinds = all_names(kinds.map(|kind| kind_label(&locale(), kind)));
                     div.row {
                         span { (kinds) }

@@ -3,8 +3,8 @@
 use allod_api::{
     LinkRecord, RecordLinkJson, RecordLinkState, SetFields, SetItemJson, ShowPeer, ShowRecordLink,
 };
-use allod_messages::things;
-use allod_protocol::operations::customer_list::NUMBER;
+use allod_messages::fields;
+use allod_protocol::operations::customer_list::NUMBER_FIELD;
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -72,9 +72,9 @@ pub async fn section(
                     },
                 ))
             } @else {
-                @if link.state == RecordLinkState::Unlinked && things::parts(record).0 == "contact" {
+                @if link.state == RecordLinkState::Unlinked && fields::split_path(record).0 == "contact" {
                     (context.drawer("customer-record-number", "/set", "page-save", html! {
-                        (hidden_field("path", format!("{record}/{NUMBER}")))
+                        (hidden_field("path", format!("{record}/{NUMBER_FIELD}")))
                         (Field::text("value", hinted("customer-list-number", "customer-record-number-how"), ""))
                     }))
                 }
@@ -103,9 +103,9 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     }
 
     let peer = context.call_or_back(ShowPeer::new(who), &up).await?;
-    let values = things::in_order(&fields)
+    let values = fields::in_schema_order(&fields)
         .iter()
-        .map(|field| things::value(&locale(), field))
+        .map(|field| fields::format_field(&locale(), field))
         .join(" · ");
     context
         .question(Tab::Data, "customer-list-choose")
@@ -113,7 +113,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
             (back(&up, "customer-list-back"))
             div.top {
                 h1 { (say_about("customer-list-confirm", &peer.peer)) }
-                p.lead.yours { (bdi(&things::shortened(&values))) }
+                p.lead.yours { (bdi(&fields::shortened(&values))) }
                 p {
                     (msg!("customer-list-since", day = locale().day(&peer.since))) " "
                     (identity(&peer))

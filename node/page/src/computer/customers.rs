@@ -9,10 +9,10 @@ use allod_api::{
     ShowCustomerNews, Url,
 };
 use allod_messages::{
-    customers::{deed, labels, name, purpose_name, recorded_name},
+    customers::{describe_deed, labels, name, purpose_name, recorded_name},
+    fields,
     letter_format::attachment,
     record_text::text_in,
-    things,
 };
 use allod_protocol::step::command::PeerState;
 use axum::{http::StatusCode, response::IntoResponse};
@@ -24,7 +24,7 @@ use crate::{
     computer::places::for_a_company,
     framework::{
         FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places,
-        customer_path, go, marked, on_shard, parts::*, time,
+        customer_path, go, marked, on_shard, parts::*, timestamp_of,
     },
 };
 
@@ -108,9 +108,9 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
 
 /// The address at which the script asks whether the values in these rows are out of date.
 fn refresh_url(purpose: &str, rows: &[ListedCustomerJson]) -> Url {
-    let url = Url::new("/customers").with("purpose", purpose);
+    let url = Url::new("/customers").with_param("purpose", purpose);
     rows.iter().fold(url, |url, row| {
-        url.with(&row.who.person, &last_activity(row))
+        url.with_param(&row.who.person, &last_activity(row))
     })
 }
 
@@ -187,7 +187,7 @@ fn row(one: &ListedCustomerJson) -> Markup {
             }
             td {
                 @if let Some(last) = &one.last {
-                    p.sentence { (deed(&locale(), last)) }
+                    p.sentence { (describe_deed(&locale(), last)) }
                     span.hint { (locale().moment(last.at.0)) }
                 }
             }
@@ -207,8 +207,8 @@ fn named(one: &ListedCustomerJson) -> Markup {
     };
     html! {
         @if let Some(contact) = contact {
-            @let path = Url::new("/customer-list/row").part(things::parts(&contact.record).1);
-            b { (name_link(on_shard(one.shard, path.as_str()), &things::shortened(&who.name))) }
+            @let path = Url::new("/customer-list/row").segment(fields::split_path(&contact.record).1);
+            b { (name_link(on_shard(one.shard, path.as_str()), &fields::shortened(&who.name))) }
         } @else if let Some(recorded) = recorded {
             b { (name_link(customer_path(&who.person), &recorded)) }
             @if recorded != who.name { span.hint { (msg!("customers-in-allod", name = name(&locale(), who))) } }
@@ -234,30 +234,30 @@ fn own_values(fields: &serde_json::Value) -> Markup {
         line(&["email"]),
         line(&["phone"]),
     ];
-    html! { @for line in lines.iter().filter(|line| !line.is_empty()) { p.small { (bdi(&things::shortened(line))) } } }
+    html! { @for line in lines.iter().filter(|line| !line.is_empty()) { p.small { (bdi(&fields::shortened(line))) } } }
 }
 
 fn lent(loan: &ListedLoanJson) -> Markup {
     let written = loan.values.iter().map(|one| {
         (
             &one.selector,
-            things::written(&locale(), &one.selector, one.r#type.as_str(), &one.value),
+            fields::format_value(&locale(), &one.selector, one.r#type.as_str(), &one.value),
         )
     });
     let values = written.into_group_map();
     let field = |selector: &String| {
-        let rest = if things::is_column(selector) {
+        let rest = if fields::is_column(selector) {
             "…"
         } else {
             ""
         };
         values
             .get(selector)
-            .map(|texts| things::text_field(texts.join(", ") + rest))
+            .map(|texts| fields::text_field(texts.join(", ") + rest))
     };
     let fields: Vec<_> = loan.selectors.iter().map(field).collect();
     let selectors = loan.selectors.iter().map(String::as_str);
-    let things = things::gather(
+    let things = fields::group_fields(
         &locale(),
         selectors.zip(fields.iter().map(Option::as_ref)).collect(),
     );
@@ -272,7 +272,7 @@ fn lent(loan: &ListedLoanJson) -> Markup {
                     @if thing.value.is_empty() {
                         (soft("page-value-none"))
                     } @else {
-                        span.yours { (marked(bdi(&things::shortened(&thing.value)))) }
+                        span.yours { (marked(bdi(&fields::shortened(&thing.value)))) }
                     }
                 }
             }
@@ -280,7 +280,7 @@ fn lent(loan: &ListedLoanJson) -> Markup {
         }
         span.hint {
             (bdi(&purpose_name(&locale(), &loan.purpose)))
-            @if let Some(ends) = time(&loan.ends) { ", " (locale().until(Some(ends))) }
+            @if let Some(ends) = timestamp_of(&loan.ends) { ", " (locale().until(Some(ends))) }
         }
     }
 }

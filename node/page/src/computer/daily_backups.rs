@@ -9,12 +9,13 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::Message;
-use allod_platform::shell::typed_path;
+use allod_platform::shell::resolve_typed_path;
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, Render, html};
 
 use crate::framework::{
-    Field, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, go, parts::*, time,
+    Field, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, go, parts::*,
+    timestamp_of,
 };
 
 const HERE: &str = "/settings#copies";
@@ -65,7 +66,7 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
     let Some(typed) = sent.some("folder") else {
         return Ok(go(HERE));
     };
-    let folder = typed_path(typed).display().to_string();
+    let folder = resolve_typed_path(typed).display().to_string();
     let keep = context.call(ShowBackups::new()).await?.keep;
     context
         .call_or_back(ScheduleBackups { folder, keep }, "/settings")
@@ -75,7 +76,7 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
 
 /// Takes the folder that was typed during setup, if one was, and says what became of it.
 pub async fn begin(context: &PageContext, typed: Option<&str>) -> Markup {
-    let Some(folder) = typed.map(typed_path) else {
+    let Some(folder) = typed.map(resolve_typed_path) else {
         return Markup::default();
     };
     match context
@@ -104,11 +105,11 @@ pub async fn reminder(context: &PageContext) -> Markup {
         backups
             .market
             .as_ref()
-            .is_some_and(|kept| kept.is_kept_up())
+            .is_some_and(|kept| kept.is_healthy())
     };
     let last = backups
         .filter(|backups| !context.page.host().is_of_shard() && !is_at_market(backups))
-        .map(|backups| time(&backups.last));
+        .map(|backups| timestamp_of(&backups.last));
 
     let said = match last {
         Some(None) => say("backups-today-none"),
@@ -134,14 +135,14 @@ pub async fn holding(context: &PageContext) -> Option<Markup> {
     let backups = context.try_call(ShowBackups::new()).await.ok()?;
     Some(term_item(msg!(
         "backups-hold",
-        day = time(&backups.holds_until)?
+        day = timestamp_of(&backups.holds_until)?
     )))
 }
 
 /// Returns a news item if the daily backups have failed for some days, or were ended by a restore.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let backups = reader.call(ShowBackups::new()).await?;
-    let is_old = time(&backups.last).is_none_or(|at| is_older(at, QUIET_DAYS));
+    let is_old = timestamp_of(&backups.last).is_none_or(|at| is_older(at, QUIET_DAYS));
     let item = |why| Item::new(Rank::Waits, "backups-page-failing", HERE, why).lasting();
     let lasting = if is_old { problem(&backups) } else { None };
     let why = lasting.or_else(|| restored(&backups));

@@ -15,7 +15,7 @@ pub fn routes() -> Routes {
 /// The address on the page that downloads this file.
 #[must_use]
 pub fn link(fingerprint: &str) -> String {
-    Url::new("/files").part(fingerprint).as_str().to_owned()
+    Url::new("/files").segment(fingerprint).as_str().to_owned()
 }
 
 /// A stranger wrote the file, so the browser must never show it as one of our screens.

@@ -19,7 +19,7 @@ use crate::{
     computer::{companies, places::back_to_companies, search::hits},
     framework::{
         Choice, Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, company_path,
-        get, go, late, locked, own_detail, own_details, parts::*, set_own_detail,
+        get, go, locked, own_detail, own_details, parts::*, set_own_detail, warning_span,
     },
     server::Upload,
 };
@@ -87,7 +87,10 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
     }
 
     if let Some((name, why)) = stopped.first() {
-        return Ok(context.tell("/companies/find", late(locale().stopped(name, *why))));
+        return Ok(context.tell(
+            "/companies/find",
+            warning_span(locale().stopped_text(name, *why)),
+        ));
     }
     Ok(go("/companies/found"))
 }
@@ -103,7 +106,7 @@ async fn found(context: PageContext) -> PageResult {
 
     // A company with a note of the user is certain, and unticking it would remove the note.
     writing.retain(|one| one.known_by == [KnownBy::Mail]);
-    writing.sort_by_cached_key(|one| Reverse(one.mails()));
+    writing.sort_by_cached_key(|one| Reverse(one.mail_count()));
     let shown = context.paged(&writing);
     let people = locked(&context.page.kept::<LastUpload>().people).clone();
     let title = say_text(msg!("page-found-companies", count));
@@ -188,8 +191,8 @@ async fn keep(context: PageContext, sent: FormData) -> PageResult {
 /// whose address is looked for.
 fn with_search(context: &PageContext, path: &str) -> Url {
     Url::new(path)
-        .with("q", context.query.exact("q"))
-        .with("name", context.query.exact("name"))
+        .with_param("q", context.query.exact("q"))
+        .with_param("name", context.query.exact("name"))
 }
 
 async fn search(context: PageContext, wanted: FormData) -> PageResult {
@@ -205,7 +208,7 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
     let lists = context.call(ShowDirectoryLists::new()).await?;
     let card = own_details(&context).await?;
     let country = own_detail(&card, "country");
-    let may_be_french = country.is_empty() || country::code(country) == Some("fr");
+    let may_be_french = country.is_empty() || country::find_code(country) == Some("fr");
 
     context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
@@ -222,7 +225,7 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
             ul.ledger {
                 @for (place, one) in (context.skipped()..).zip(context.paged(&list.items)) {
                     @let known = one.known_as.as_deref();
-                    @let pick = with_search(&context, "/companies/add").with("pick", &place.to_string());
+                    @let pick = with_search(&context, "/companies/add").with_param("pick", &place.to_string());
                     @let href = match known {
                         Some(known) if name.is_empty() => company_path(known),
                         _ => pick.as_str().to_owned(),
@@ -398,8 +401,8 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
             };
             Ok(context.done(company_path(&who.handle), msg!(id, name = &who.company)))
         }
-        Err(ClientError::Answered(error)) if error.code == Code::Usage => {
-            context.said = Some(late(context.reason(&error)));
+        Err(ClientError::Rejected(error)) if error.code == Code::Usage => {
+            context.said = Some(warning_span(context.reason(&error)));
             add_form(&context, &sent, error.fact("what"))
         }
         Err(error) => Err(context.trouble(&error)),

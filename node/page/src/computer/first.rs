@@ -14,9 +14,9 @@ use std::{
 use allod_api::ShowStatus;
 use allod_client::first_visit::START_WITHIN;
 use allod_core::failure::Failure;
-use allod_home::{InitOptions, RestoreOptions, config::own_name, init};
+use allod_home::{InitOptions, RestoreOptions, config::normalize_own_name, init};
 use allod_messages::Lang;
-use allod_protocol::{peer::petname::is_own_name, step::command::NodeKind};
+use allod_protocol::{peer::petname::is_valid_node_name, step::command::NodeKind};
 use allod_store::EngineName;
 use axum::{
     extract::{DefaultBodyLimit, Multipart},
@@ -194,7 +194,7 @@ async fn name(context: PageContext) -> Response {
 }
 
 async fn named(context: PageContext, sent: FormData) -> Response {
-    let typed = own_name(sent.one("name")).filter(|name| is_own_name(name));
+    let typed = normalize_own_name(sent.one("name")).filter(|name| is_valid_node_name(name));
     match (&mut *context.page.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
         (Stage::Asking { .. }, None) => return context.tell("/first/name", "page-first-name-none"),
@@ -255,7 +255,7 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
     let home = page.home().to_owned();
     let name = name.clone();
     let kind = if page.is_company() {
-        NodeKind::Vendor
+        NodeKind::Company
     } else {
         NodeKind::Person
     };
@@ -458,7 +458,7 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
             if let Stage::Asking { made, .. } = stage {
                 start(&context, made, typed).await;
             }
-            context.tell("/", recovery::restored(about.at))
+            context.tell("/", recovery::restored(about.created_at))
         }
         Ok(Err(failure)) => context.tell("/first/restore", why_failed(failure)),
         Err(_) => go("/first/restore"),

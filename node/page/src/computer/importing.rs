@@ -13,7 +13,7 @@ use allod_api::{
 };
 use allod_client::{Body, ClientError, imports::survey::send_survey};
 use allod_formats::import::{EXPORTS, Format, Member, Understood};
-use allod_messages::{Facts, skipped, things};
+use allod_messages::{Facts, describe_skipped, fields};
 use axum::{
     body::Bytes,
     extract::{DefaultBodyLimit, Request},
@@ -183,7 +183,7 @@ async fn how(context: PageContext, export: String) -> PageResult {
 }
 
 fn file_form(context: &PageContext) -> Markup {
-    let kinds = KINDS.map(|kind| (kind, things::kind_label(&locale(), kind).render()));
+    let kinds = KINDS.map(|kind| (kind, fields::kind_label(&locale(), kind).render()));
     let kind = Select::new("kind", "page-import-kind-what")
         .option("", "page-import-kind-self")
         .options(kinds);
@@ -242,7 +242,7 @@ fn next_of(outcomes: &[Outcome]) -> ImportFile {
 async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
     let mut outcomes = Vec::new();
     for (name, why) in upload.stopped {
-        let read = Err(locale().stopped(&name, why));
+        let read = Err(locale().stopped_text(&name, why));
         outcomes.push(Outcome::new(name, read));
     }
 
@@ -318,17 +318,17 @@ async fn send(
     );
     let answer = context.client.upload(request.clone(), body).await;
     let contradicts =
-        matches!(&answer, Err(ClientError::Answered(error)) if error.id == IMPORT_CONTRADICTS);
+        matches!(&answer, Err(ClientError::Rejected(error)) if error.id == IMPORT_CONTRADICTS);
     let contradicting = contradicts.then(|| (bytes.clone(), request));
 
     let (understood, read) = match answer {
         Ok(answer) if bytes.len() <= CORRECTED_MAX_BYTES => (answer.table.clone(), Ok(answer)),
         Ok(answer) => (None, Ok(answer)),
-        Err(ClientError::Answered(error)) if is_refusal(&error) => (
+        Err(ClientError::Rejected(error)) if is_refusal(&error) => (
             error
                 .table
                 .clone()
-                .map(|table| allod_client::read(*table))
+                .map(|table| allod_client::parse_answer(*table))
                 .transpose()?,
             Err(context.reason(&error)),
         ),
@@ -446,7 +446,7 @@ async fn held(context: PageContext) -> PageResult {
         (context.form("/import/held", html! {
             @for (place, held) in all.iter().enumerate() {
                 fieldset.part {
-                    legend { (things::selector_label(&locale(), held.path)) }
+                    legend { (fields::selector_label(&locale(), held.path)) }
                     div.asked {
                         (choice(held, &format!("a{place}"), true))
                         (choice(held, &format!("b{place}"), false))
@@ -468,11 +468,11 @@ fn choice(held: &Held<'_>, id: &str, is_now: bool) -> Markup {
     } else {
         (held.then, "page-held-file", "page-held-get")
     };
-    let shown = things::read(&locale(), value);
+    let shown = fields::format_untyped(&locale(), value);
     Choice::radio(held.path, id, if is_now { "now" } else { "then" }).checked(is_now).item(html! {
         span.what { span { (msg!(what, file = held.file)) } } " "
         span.value { @if shown.is_empty() { (soft("page-value-none")) } @else { (marked(&shown)) } } " "
-        span.small { (locale().about_all(who, &held.peers)) }
+        span.small { (locale().say_about_peers(who, &held.peers)) }
     })
 }
 
@@ -541,7 +541,7 @@ async fn done(context: PageContext) -> PageResult {
     };
 
     let papers = answers()
-        .filter(|answer| Format::parse(&answer.format).is_some_and(Format::is_paper))
+        .filter(|answer| Format::parse(&answer.format).is_some_and(Format::is_document))
         .count();
     let top = if answers().any(ImportedJson::has_payments) && !context.is_company() {
         contracts::top(&context, title).await
@@ -681,7 +681,7 @@ fn count_line(
                 @if !names.is_empty() {
                     p.yours { (all_of(names)) }
                 } @else if let Some((kind, _)) = first.and_then(|first| first.record.split_once('/')) {
-                    p.soft { (things::kind_label(&locale(), kind)) }
+                    p.soft { (fields::kind_label(&locale(), kind)) }
                 }
             }
         }
@@ -691,7 +691,7 @@ fn count_line(
 /// Returns where and why a part was skipped, in the reader's language.
 fn left_out(part: &SkippedJson) -> String {
     if locale().has(&part.id) {
-        let (place, why) = skipped(lang(), &part.id, &Facts::of_map(&part.facts));
+        let (place, why) = describe_skipped(lang(), &part.id, &Facts::from_map(&part.facts));
         return say_text(msg!("import-where-why", place, why));
     }
     format!("{}: {}", part.r#where, part.why)

@@ -13,8 +13,11 @@ mod spending;
 use allod_api::{InsightsJson, ListKinds, ListSums, MeterJson, ShowInsights, SumPeriod};
 use allod_formats::import::health::KIND;
 use allod_messages::insights::{
-    figures::{Series, comparison, day, group_name, measure, month, month_name, months_before},
-    period::used,
+    figures::{
+        Series, comparison, format_month, format_quantity, group_name, month_name, months_before,
+        parse_day,
+    },
+    period::usage_sentence,
 };
 use maud::{Markup, html};
 
@@ -76,9 +79,9 @@ fn nothing_yet(id: &'static str) -> Markup {
 
 fn usage(series: &Series<'_>) -> Markup {
     let periods = series.periods();
-    let last = series.last();
+    let last = series.last_period_start();
     let is_steps = series.group == "steps";
-    let written = |amount| measure(&locale(), amount, series.unit);
+    let written = |amount| format_quantity(&locale(), amount, series.unit);
     let chart = Chart {
         caption: say_text(msg!(
             "insights-used-by-month",
@@ -95,7 +98,7 @@ fn usage(series: &Series<'_>) -> Markup {
 
     html! {
         section.part {
-            h2 { (used(&locale(), series.group, written(periods[&last]), last)) }
+            h2 { (usage_sentence(&locale(), series.group, written(periods[&last]), last)) }
             @if !is_steps { (link_line("/insights/energy", "insights-beside")) }
             (chart.draw())
             @if is_steps { (footnote("insights-how-steps")) }
@@ -135,7 +138,7 @@ async fn energy(context: PageContext) -> PageResult {
 
 fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
     let periods = series.periods();
-    let december = series.last().last_of_year().first_of_month();
+    let december = series.last_period_start().last_of_year().first_of_month();
     let [before, year] = [december.year() - 1, december.year()].map(|year| year.to_string());
     let column = |first| Column {
         short: short_month(first),
@@ -144,7 +147,7 @@ fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
             .map(|first| periods.get(&first).copied())
             .into(),
     };
-    let written = |amount| measure(&locale(), amount, series.unit);
+    let written = |amount| format_quantity(&locale(), amount, series.unit);
 
     let chart = Chart {
         caption: say_text(msg!(
@@ -183,7 +186,10 @@ fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
                 div.row {
                     @let name = one.source.split_once(':').map(|(_, name)| bdi(name));
                     span.yours { (name.unwrap_or_else(|| say("page-source-typed"))) }
-                    span.end.soft { (month(&locale(), day(&one.from))) " – " (month(&locale(), day(&one.to))) }
+                    span.end.soft {
+                        (format_month(&locale(), parse_day(&one.from))) " – "
+                        (format_month(&locale(), parse_day(&one.to)))
+                    }
                 }
             }))
         }

@@ -18,7 +18,7 @@ use allod_messages::{
     letter_format::{attachment, long_date},
     letters::{
         standing,
-        wording::{self, question},
+        wording::{self, question_text},
     },
     rights::path,
 };
@@ -117,7 +117,7 @@ fn step_form(
 /// Renders the link to a file that came with an answer.
 fn file_link(id: &str, name: &str) -> Markup {
     link_to(
-        Url::new("/requests/file").part(id),
+        Url::new("/requests/file").segment(id),
         with_unseen("letter-open-file", name),
     )
 }
@@ -125,7 +125,9 @@ fn file_link(id: &str, name: &str) -> Markup {
 async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
     let step = step_of(&id, &sent);
     let home = path(&id);
-    let sending = Url::new(&home).word("sent").with("by", sent.one("by"));
+    let sending = Url::new(&home)
+        .literal_segment("sent")
+        .with_param("by", sent.one("by"));
     let before = if step.what == StepKind::Sent {
         sending.as_str()
     } else {
@@ -141,7 +143,7 @@ async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
         && view
             .outgoing
             .is_some_and(|outgoing| !outgoing.from.is_empty());
-    let letter = format!("{home}/letter/{}", view.proceeding.newest());
+    let letter = format!("{home}/letter/{}", view.proceeding.newest_letter_index());
     Ok(go(if is_mailed { &letter } else { sending.as_str() }))
 }
 
@@ -155,14 +157,14 @@ async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipa
         Some(reply) => step_of(&id, &sent).reply(reply).on(""),
         None => step_of(&id, &sent),
     };
-    let filed = letters::file(context.page.client(), &view.proceeding, step, files).await;
+    let filed = letters::file_answer(context.page.client(), &view.proceeding, step, files).await;
     filed.map_err(|error| context.refused(path(&id), &error))?;
     Ok(go(path(&id)))
 }
 
 async fn calendar(context: PageContext, id: String) -> PageResult {
     let view = load(&context, &id).await?;
-    let Some(event) = wording::ics(&view, lang()) else {
+    let Some(event) = wording::calendar_event(&view, lang()) else {
         return Ok(nothing_there(context).await);
     };
     Ok(attachment(
@@ -175,7 +177,9 @@ async fn calendar(context: PageContext, id: String) -> PageResult {
 /// Sends a kept file as a download. A company wrote it, so the browser must never show it as one of
 /// our screens.
 async fn kept_file(context: PageContext, id: String) -> PageResult {
-    let kept = letters::kept(context.page.client(), &format!("{ANSWER_FILE_KIND}/{id}")).await;
+    let kept =
+        letters::download_answer_file(context.page.client(), &format!("{ANSWER_FILE_KIND}/{id}"))
+            .await;
     let (name, bytes) = kept.map_err(|error| context.trouble(&error))?;
     Ok(attachment(&name, "application/octet-stream", bytes))
 }
@@ -210,8 +214,8 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
         return writing::stored(context, view, 0);
     }
 
-    let asked = standing::asked(proceeding);
-    let worded = |id| wording::say(view, lang, id, standing.due).render();
+    let asked = standing::questions_and_paths(proceeding);
+    let worded = |id| wording::sentence(view, lang, id, standing.due).render();
     let is_compared = matches!(
         state.known(),
         Some(RequestState::Answered | RequestState::Partly)
@@ -274,13 +278,13 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             @if let Some(advice) = wording::advice(view, lang) { li.ahead { b { (advice) } } }
         }
         @if standing.next == NextStep::Send {
-            (action_to(letter_path(view, proceeding.newest()), worded("letter-read")))
+            (action_to(letter_path(view, proceeding.newest_letter_index()), worded("letter-read")))
         } @else if state.is_unsatisfied() || standing.next == NextStep::Complain {
             (follow_ups(&proceeding.request, Some(view)))
         }
         @if standing.next != NextStep::Nothing && standing.next != NextStep::Send {
             div.actions {
-                @if state != RequestState::Paused && !view.is_time() {
+                @if state != RequestState::Paused && !view.is_next_step_due() {
                     (link_to(below(view, "calendar"), worded("letter-do-calendar")))
                 }
                 (link_to(below(view, "sent"), worded("letter-do-dates")))
@@ -292,10 +296,10 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             section.part { h2 { (worded("letter-did-it-answer")) } (answer_form(context, view)) }
             @if state == RequestState::Paused {
                 (drawer(context, view, StepKind::Resumed))
-            } @else if standing.next == NextStep::Remind && standing::clock(proceeding).pauses {
+            } @else if standing.next == NextStep::Remind && standing::deadlines(proceeding).pauses {
                 (drawer(context, view, StepKind::Paused))
             }
-            @if wording::ending(view, lang).is_none() { (drawer(context, view, StepKind::Withdrawn)) }
+            @if wording::contract_end_note(view, lang).is_none() { (drawer(context, view, StepKind::Withdrawn)) }
         } @else if state != RequestState::Withdrawn {
             details open[has_reply] {
                 (summary_line(worded("letter-answered-again")))
@@ -308,7 +312,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
 /// The last day of a cancelled contract, with the forms that correct it.
 fn ending(context: &PageContext, view: &LetterJson) -> Markup {
     let proceeding = &view.proceeding;
-    let Some(ending) = wording::ending(view, lang()) else {
+    let Some(ending) = wording::contract_end_note(view, lang()) else {
         return html! {};
     };
 
@@ -350,9 +354,9 @@ fn details(view: &LetterJson, place: usize) -> Markup {
         @if !told.is_empty() { p { (say("rights-column-passed")) " " (bdi(&told.join(", "))) } }
         @for file in &found.files {
             p {
-                (locale().terminal(wording::filed(file)).unwrap_or_default())
+                (locale().terminal_line(wording::filed_file_message(file)).unwrap_or_default())
                 @if file.would_leave { " " (say("node-import-would-leave")) }
-                @if let Some(why) = letters::stopped(file) { " " (locale().stopped(&file.name, why)) }
+                @if let Some(why) = letters::stop_cause(file) { " " (locale().stopped_text(&file.name, why)) }
                 @if let Some((_, id)) = file.kept.split_once('/') { " " (file_link(id, &file.name)) }
             }
         }
@@ -363,7 +367,7 @@ fn details(view: &LetterJson, place: usize) -> Markup {
 fn compared(context: &PageContext, view: &LetterJson) -> Markup {
     let proceeding = &view.proceeding;
     let missing = &view.standing.missing;
-    let asked = standing::asked(proceeding);
+    let asked = standing::questions_and_paths(proceeding);
     let things: Vec<&str> = proceeding
         .steps
         .iter()
@@ -374,7 +378,7 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
     html! {
         (ledger(&asked, |one| html! {
             div.row {
-                h2.name { (question(lang(), one)) }
+                h2.name { (question_text(lang(), one)) }
                 p.end {
                     @if missing.contains(one) {
                         (bold("letter-question-open"))
@@ -401,7 +405,7 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
                         @for (place, one) in asked.iter().enumerate() {
                             (Choice::checkbox("covers", &format!("q{place}"), one)
                                 .checked(!missing.contains(one))
-                                .label(question(lang(), one).render()))
+                                .label(question_text(lang(), one).render()))
                         }
                     }
                 }
@@ -425,9 +429,9 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
     let extended = view.standing.extendable_to.map(|_| "extended");
     let mails = Vec::from_iter(
         proceeding
-            .arrived()
+            .replies_by_arrival()
             .into_iter()
-            .filter(|mail| proceeding.offers(mail)),
+            .filter(|mail| proceeding.can_file(mail)),
     );
 
     // A mail that a stranger may have written is never chosen for the user.
@@ -474,7 +478,7 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
 fn drawer(context: &PageContext, view: &LetterJson, what: StepKind) -> Markup {
     let word = what.word();
     let today = view.standing.today;
-    let worded = |id: &str| wording::say(view, lang(), id, today).render();
+    let worded = |id: &str| wording::sentence(view, lang(), id, today).render();
     let button = worded(if what == StepKind::Withdrawn {
         "letter-close"
     } else {

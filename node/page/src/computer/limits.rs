@@ -9,7 +9,7 @@ use crate::framework::{Item, Rank, Reader, parts::*};
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let item = |one: LimitJson| {
         let line = locale()
-            .terminal(msg!(one.message(), name = &one.name))
+            .terminal_line(msg!(one.message_id(), name = &one.name))
             .unwrap_or_default();
         Item::new(
             Rank::Waits,
@@ -17,7 +17,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             "/settings/check",
             html! { (line) },
         )
-        .cause(format!("{} {:?}", one.message(), one.name))
+        .cause(format!("{} {:?}", one.message_id(), one.name))
         .lasting()
     };
     Ok(reader

@@ -18,7 +18,7 @@ use maud::{Markup, html};
 
 use crate::framework::{
     Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, TextArea,
-    bdi, go, late, parts::*, time,
+    bdi, go, parts::*, timestamp_of, warning_span,
 };
 
 const HERE: &str = "/mail";
@@ -98,7 +98,7 @@ fn row(context: &PageContext, one: &MailboxJson) -> Markup {
         }
         @if one.state.is_failing() { p.late { (why(one)) } }
         @if one.state == MailboxState::Reading { p data-wait { (say("page-mailbox-reading")) } }
-        @if let Some(last) = time(&one.last) {
+        @if let Some(last) = timestamp_of(&one.last) {
             (aside(msg!("page-mailbox-read", count = one.mails, when = when(last))))
         }
         @if one.state.is_failing() { (button(HERE, "page-mailbox-again")) }
@@ -113,13 +113,13 @@ fn when(at: Timestamp) -> String {
     say_text(msg!(
         "page-mailbox-when",
         day = at,
-        time = locale().clock(at)
+        time = locale().time_of_day(at)
     ))
 }
 
 fn why(one: &MailboxJson) -> Markup {
     say(msg!(
-        format!("{}-why", one.state.message()),
+        format!("{}-why", one.state.message_id()),
         mailbox = &one.mailbox
     ))
 }
@@ -127,11 +127,11 @@ fn why(one: &MailboxJson) -> Markup {
 /// Why the node refused, and what can be done about it on the page.
 fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
     let why = context.refusal(error)?;
-    let has = |code: Code| matches!(error, ClientError::Answered(error) if error.code == code);
+    let has = |code: Code| matches!(error, ClientError::Rejected(error) if error.code == code);
     Ok(html! {
         div.note.bad #said role="alert" {
             @if has(Code::LoginRefused) { (bold_line("page-mailbox-mistyped")) }
-            p { (late(why)) }
+            p { (warning_span(why)) }
             @if has(Code::NeedsOauth) {
                 (paragraph("page-mailbox-thunderbird-folder"))
                 (link_line("/import?for=mail#folders", "page-collect-mail"))
@@ -208,7 +208,7 @@ fn ask_password(
                 (lead_line(msg!("page-mailbox-goes-to", hosts)))
             } @else {
                 (lead_line("page-mailbox-is-right"))
-                (link_line(Url::new(HERE).with("mailbox", &servers.mailbox), "page-mailbox-correct"))
+                (link_line(Url::new(HERE).with_param("mailbox", &servers.mailbox), "page-mailbox-correct"))
                 (paragraph("page-mailbox-unknown"))
             }
         }
@@ -284,7 +284,7 @@ async fn read_and_tell(context: PageContext, mailbox: String) {
             @for MailSyncedJson { mailbox, new, skipped } in &synced.items {
                 @let is_nothing = *new == MailNewJson::default();
                 (msg!(if is_nothing { "reading-nothing" } else { "reading-new" }, mailbox, mails = new.mails))
-                @for one in skipped { br; (msg!(one.why.message(), where = &one.place)) }
+                @for one in skipped { br; (msg!(one.why.message_id(), where = &one.place)) }
             }
         }),
         // The next screen says why, so this one is not needed.
@@ -308,7 +308,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let title = msg!("page-mailbox-fails", mailbox = &one.mailbox);
         let line = html! {
             (why(one))
-            @if let Some(at) = time(&one.last) { " " (msg!("page-mailbox-last", when = when(at))) }
+            @if let Some(at) = timestamp_of(&one.last) { " " (msg!("page-mailbox-last", when = when(at))) }
         };
         let item = Item::new(Rank::Mail, title, HERE, line).lasting();
         if one.state == MailboxState::Unreachable {

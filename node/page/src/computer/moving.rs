@@ -5,14 +5,14 @@ use allod_api::{
     ADDRESS_PATH, AddCompany, AddressLines, CancelMove, ChoiceState, ContractJson, FURTHER_LINES,
     ListContracts, ListWishes, MAIN_LINES, MoveJson, MoveRole, MoveStage, MoveTaskJson,
     MoveTaskState as State, MoveTick, NoteCompany, PeerJson, PlanMove, ShowMove, SwitchStage, Text,
-    TickMove, address_line, addressee,
+    TickMove, address_line, addressee_id,
 };
 use allod_client::ClientError;
 use allod_formats::payee::key;
 use allod_messages::{
+    fields::{ME, field_label},
     letters::moving,
     rights::{correct_path, path},
-    things::{ME, field_label},
 };
 use itertools::chain;
 use maud::{Markup, html};
@@ -20,7 +20,8 @@ use maud::{Markup, html};
 use crate::{
     framework::{
         Field, FormData, Item, LINES, PageContext, PageError, PageResult, Rank, Reader, Routes,
-        Tab, bdi, chosen, company, company_path, go, late, parts::*, take_back_path, time,
+        Tab, bdi, chosen, company, company_path, go, parts::*, take_back_path, timestamp_of,
+        warning_span,
     },
     rights::new::request_path,
     screens::today::address_fields,
@@ -42,13 +43,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     }
 
     let view = reader.call(ShowMove::new()).await?;
-    if !view.stage.is_pending() && view.open().next().is_none() {
+    if !view.stage.is_pending() && view.open_tasks().next().is_none() {
         return Ok(Vec::new());
     }
 
     let title = moving::title(&view, lang());
     let status = moving::status(&view);
-    let only_waits = view.stage == MoveStage::Waiting && view.open().next().is_none();
+    let only_waits = view.stage == MoveStage::Waiting && view.open_tasks().next().is_none();
     let mut item = Item::new(
         if only_waits { Rank::Ends } else { Rank::Waits },
         title.clone(),
@@ -108,10 +109,10 @@ async fn act(mut context: PageContext, sent: FormData) -> PageResult {
         Ok(view) if view.stage == MoveStage::Cancelled && view.items.is_empty() => {
             Ok(context.done("/", moving::title(&view, lang())))
         }
-        Ok(view) if sent.has("who") && view.open().next().is_some() => Ok(go("/move#todo")),
+        Ok(view) if sent.has("who") && view.open_tasks().next().is_some() => Ok(go("/move#todo")),
         Ok(_) => Ok(go(PATH)),
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             screen(&context, &sent).await
         }
     }
@@ -310,7 +311,7 @@ async fn followers(context: &PageContext, view: &MoveJson) -> Result<Markup, Pag
                         @let state = if has_it(peer) { succeeded("page-moved-has") } else { say("page-moved-waits") };
                         (dated_row(company(&peer.peer), state))
                         @if !has_it(peer) && !peer.is_within_reach() {
-                            @let since = time(&peer.last_seen).map(|at| locale().since(at)).unwrap_or_default();
+                            @let since = timestamp_of(&peer.last_seen).map(|at| locale().since(at)).unwrap_or_default();
                             p { (msg!("page-moved-away", since)) }
                         }
                     }
@@ -367,7 +368,7 @@ fn checklist(
 ) -> Markup {
     let is_cancelled = view.stage == MoveStage::Cancelled;
     // Further lines move up as these are dealt with.
-    let open = Vec::from_iter(view.open().take(LINES));
+    let open = Vec::from_iter(view.open_tasks().take(LINES));
     let optional = view.in_state(&[State::Optional]);
     let done = view.in_state(&[State::Sent, State::Told, State::Skipped]);
     let rows = |tasks: &[&MoveTaskJson]| {
@@ -415,7 +416,7 @@ fn checklist(
 
 /// Whether a switch has ended the last contract with this company.
 fn has_left(task: &MoveTaskJson, contracts: &[ContractJson]) -> bool {
-    let is_its = |contract: &ContractJson| addressee("", &contract.group) == task.id;
+    let is_its = |contract: &ContractJson| addressee_id("", &contract.group) == task.id;
     contracts.iter().any(|one| one.switched && is_its(one))
         && !contracts.iter().any(|one| one.is_running() && is_its(one))
 }
@@ -441,7 +442,7 @@ fn row(context: &PageContext, view: &MoveJson, task: &MoveTaskJson, is_former: b
             }
         }
         @if is_former && task.state.is_open() { (paragraph("moving-switched")) }
-        @if task.state != State::Untold { (paragraph(moving::state(task, view.stage))) }
+        @if task.state != State::Untold { (paragraph(moving::task_state_id(task, view.stage))) }
         @else if let Some(needs) = &task.needs { p { (needs) } }
         @if task.role == MoveRole::Landlord && task.who.is_some() && view.stage != MoveStage::Cancelled {
             (link_line(request_path(&task.id, "cancel"), with_unseen("moving-give-notice", name)))
@@ -473,10 +474,10 @@ fn action(view: &MoveJson, task: &MoveTaskJson) -> Option<(String, &'static str)
         (_, Some(peer)) if view.stage.has_moved() => Some((correct_path(peer, ME), "moving-send")),
         (State::Fixed, _) if !is_notice => None,
         (state, _) => {
-            let form = request_path(&task.id, "rectify").with("path", ADDRESS_PATH);
+            let form = request_path(&task.id, "rectify").with_param("path", ADDRESS_PATH);
             let form = form
-                .with("on", &String::from(view.day?))
-                .with_some("notice", is_notice.then_some("yes"));
+                .with_param("on", &String::from(view.day?))
+                .with_optional_param("notice", is_notice.then_some("yes"));
             Some((
                 form.as_str().to_owned(),
                 if state == State::Unaddressed {

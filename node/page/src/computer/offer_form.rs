@@ -57,12 +57,12 @@ pub fn select(
 pub fn typed_price(text: &str, decimals_max: usize) -> Option<String> {
     let text = text.trim_matches(|sign: char| sign.is_whitespace() || "€£$".contains(sign));
     let fits = |digits: &String| {
-        Decimal::parse(digits).is_some_and(allod_protocol::wire::offer::is_amount)
+        Decimal::parse(digits).is_some_and(allod_protocol::wire::offer::is_valid_amount)
             && digits
                 .split_once('.')
                 .is_none_or(|(_, decimals)| decimals.len() <= decimals_max)
     };
-    let grouped = || typed::written(Type::Decimal, text, lang());
+    let grouped = || typed::normalise(Type::Decimal, text, lang());
     Some(text.replace(',', "."))
         .filter(fits)
         .or_else(|| grouped().filter(fits))

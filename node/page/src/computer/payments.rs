@@ -10,7 +10,7 @@ use allod_api::{
 use allod_finance::sums::{Flow, INCOME, categories};
 use allod_messages::{
     insights::{
-        figures::{group_name, label},
+        figures::{group_name, payment_label},
         period::Period,
     },
     record_text::text_in,
@@ -27,7 +27,8 @@ use crate::{
         places::{payee_link, payee_path},
     },
     framework::{
-        Field, PageContext, PageError, PageResult, Routes, Select, Tab, indexed, late, parts::*,
+        Field, PageContext, PageError, PageResult, Routes, Select, Tab, indexed, parts::*,
+        warning_span,
     },
 };
 
@@ -76,19 +77,19 @@ async fn payments(context: PageContext) -> PageResult {
     } else {
         None
     };
-    let flow = category.map_or(Flow::Spending, Flow::of);
+    let flow = category.map_or(Flow::Spending, Flow::for_category);
     let payees = &found.payees;
     let explanation = match flow {
         Flow::Spending => "payments-note",
         Flow::Income => "payments-note-income",
-        Flow::LeftOut => "insights-left-out-guessed",
+        Flow::Excluded => "insights-left-out-guessed",
     };
 
     context.screen(Tab::Data, "insights-column-payments").show(html! {
-        (back(period.insights(), "insights-place"))
+        (back(period.insights_url(), "insights-place"))
         div.top {
             h1 { (title(&found.totals, flow, period)) }
-            @if let Some(why) = &refusal { p role="alert" { (late(why)) } }
+            @if let Some(why) = &refusal { p role="alert" { (warning_span(why)) } }
             @if category.is_some_and(|category| category != INCOME) || !payees.is_empty() {
                 p.lead {
                     @if let Some(category) = category { b { (group_name(&locale(), category)) } }
@@ -116,12 +117,12 @@ async fn payments(context: PageContext) -> PageResult {
 fn title(totals: &[PaymentsTotalJson], flow: Flow, period: Period) -> Markup {
     let (amount, is_negative) =
         unsigned_list(totals.iter().map(|total| (&total.amount, &total.currency)));
-    let when = period.words(&locale());
+    let when = period.when_text(&locale());
     match flow {
         _ if totals.is_empty() => say("payments-title-none"),
-        Flow::Spending => period.spent(&locale(), amount, is_negative),
+        Flow::Spending => period.spending_title(&locale(), amount, is_negative),
         Flow::Income => say(msg!("payments-title-income", amount, when)),
-        Flow::LeftOut => say(msg!("payments-title-left-out", amount, when)),
+        Flow::Excluded => say(msg!("payments-title-left-out", amount, when)),
     }
 }
 
@@ -134,13 +135,13 @@ fn neighbours(context: &PageContext, period: Period) -> Markup {
         .filter_map(|steps| period.earlier(steps))
         .filter(has_begun)
         .collect();
-    let chosen = |url: Url, name| url.with_some(name, context.query.some(name));
+    let chosen = |url: Url, name| url.with_optional_param(name, context.query.some(name));
     html! {
         @if near.len() > 1 {
             nav.local aria-label=(say_text("insights-choose")) {
                 @for other in near {
                     @let name = html! { span.sentence { (other.name(&locale()).unwrap_or_default()) } };
-                    @let url = CHOICES.into_iter().fold(other.on(Url::new("/payments")), chosen);
+                    @let url = CHOICES.into_iter().fold(other.add_to_url(Url::new("/payments")), chosen);
                     (nav_link(url, other == period, name))
                 }
             }
@@ -150,7 +151,7 @@ fn neighbours(context: &PageContext, period: Period) -> Markup {
 
 /// Renders what else there is about one payee.
 fn about(payee: &str, category: Option<&str>, has_any: bool) -> Markup {
-    let income = payee_path(payee).with("category", INCOME);
+    let income = payee_path(payee).with_param("category", INCOME);
     html! {
         p.actions {
             @if !has_any && category.is_none() {
@@ -217,14 +218,14 @@ pub async fn of_records(
             record: record.clone(),
             date: known.map_or_else(|| text("date"), |known| known.date.clone()),
             amount: text("amount"),
-            currency: allod_finance::row::label(&text("currency")).to_owned(),
+            currency: allod_finance::row::truncate_label(&text("currency")).to_owned(),
             payee: known.and_then(|known| known.payee.clone()),
             category: known
                 .map(|known| known.category.clone())
                 .unwrap_or_default(),
             guessed: known.is_some_and(|known| known.guessed),
             credit: known.is_some_and(|known| known.credit),
-            label: label(["counterparty", "description"].map(text)),
+            label: payment_label(["counterparty", "description"].map(text)),
         }
     };
 

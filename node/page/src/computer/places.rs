@@ -69,5 +69,5 @@ pub fn payee_link(payee: &str) -> Markup {
 
 /// The payments to one payee.
 pub fn payee_path(payee: &str) -> Url {
-    Url::new("/payments").with("payee", payee)
+    Url::new("/payments").with_param("payee", payee)
 }

@@ -4,13 +4,13 @@
 use allod_api::{
     AddMarket, ListMarkets, MarketJson, NodeReach, RouterState, SetReach, ShowStatus, StatusJson,
 };
-use allod_messages::{markets, reach::place};
+use allod_messages::{markets, reach::host_and_port};
 use allod_protocol::model::market::MarketUrl;
 use axum::http::StatusCode;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, FormData, PageContext, PageResult, Routes, Tab, document::bare, late, parts::*,
+    Field, FormData, PageContext, PageResult, Routes, Tab, document::bare, parts::*, warning_span,
 };
 
 pub const IN_SETUP: &str = "/first/reach";
@@ -48,7 +48,7 @@ pub fn on_today(context: &PageContext, status: &StatusJson) -> Markup {
 fn known(status: &StatusJson) -> Markup {
     match &status.outside {
         Some(outside) if status.reach != NodeReach::None => {
-            say(msg!(outside.message(), at = outside.reached))
+            say(msg!(outside.message_id(), at = outside.reached))
         }
         _ => say("page-markets-needed"),
     }
@@ -56,7 +56,7 @@ fn known(status: &StatusJson) -> Markup {
 
 fn router_problem(status: &StatusJson) -> Option<String> {
     let why = status.outside.as_ref()?.router_problem()?;
-    locale().terminal(msg!("node-not-forwarded", why))
+    locale().terminal_line(msg!("node-not-forwarded", why))
 }
 
 async fn show_in_setup(context: PageContext) -> PageResult {
@@ -83,7 +83,7 @@ async fn screen(context: &PageContext, here: &str, typed: &FormData) -> PageResu
     };
 
     let ours = context.items(ListMarkets::new()).await?;
-    let address = place(&status.announce);
+    let address = host_and_port(&status.announce);
     let port = outside
         .port
         .map(|port| port.to_string())
@@ -174,7 +174,7 @@ async fn apply(mut context: PageContext, here: &str, sent: &FormData) -> PageRes
     let outcome = match request {
         Some(request) => context.try_call(request).await.map(|answer| {
             html! {
-                @match place(&answer.announce) {
+                @match host_and_port(&answer.announce) {
                     Some(address) => (msg!("reach-chosen", address)),
                     None => (say("reach-stopped")),
                 }
@@ -195,7 +195,7 @@ async fn apply(mut context: PageContext, here: &str, sent: &FormData) -> PageRes
     match outcome {
         Ok(said) => Ok(context.tell(if here == IN_SETUP { "/" } else { here }, said)),
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             screen(&context, here, sent).await
         }
     }

@@ -59,7 +59,7 @@ async fn change(context: PageContext, sent: FormData) -> PageResult {
                 None
             }
             Ok(_) => Some("page-keyring-failed"),
-            Err(ClientError::Answered(_)) => Some("page-locked-wrong"),
+            Err(ClientError::Rejected(_)) => Some("page-locked-wrong"),
             Err(error) => return Err(context.trouble(&error)),
         }
     } else {

@@ -57,7 +57,7 @@ enum NewKey {
 impl NewKey {
     async fn of(reader: &Reader) -> Result<Self, ClientError> {
         let key = match reader.call(ShowDomain::new().unchecked(true)).await {
-            Err(ClientError::Answered(error)) if error.id == "domain-none" => None,
+            Err(ClientError::Rejected(error)) if error.id == "domain-none" => None,
             other => other?.restore,
         };
         Ok(key.map_or(Self::Absent, |key| {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use allod_api::{Search, SortedRecordJson, Url};
-use allod_messages::things::{self, field_label, kind_label, parts};
+use allod_messages::fields::{self, field_label, kind_label, split_path};
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -13,8 +13,8 @@ use crate::{
         payments::{self, table::ROWS},
     },
     framework::{
-        LINES, Lent, PageContext, PageResult, Tab, bdi, beside, indexed, marked, own_details,
-        parts::*, record_path, search_form,
+        LINES, Lent, PageContext, PageResult, Tab, bdi, indexed, marked, own_details, parts::*,
+        record_path, record_summary, search_form,
     },
     screens::{data::own_screen, holders::holders_among},
 };
@@ -41,7 +41,7 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
     let has_payments = !context.is_company()
         && found
             .iter()
-            .any(|field| parts(&field.path).0 == "transaction");
+            .any(|field| split_path(&field.path).0 == "transaction");
     let paid = if has_payments {
         payments::of_search(context, words).await
     } else {
@@ -53,20 +53,20 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
     context.screen(Tab::Data, words.to_owned()).show(html! {
         (back("/data", "page-place-data"))
         (headline(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words)))
-        (context.shard_places("page-shards-records", Url::new("/data").with("q", words).as_str()))
+        (context.shard_places("page-shards-records", Url::new("/data").with_param("q", words).as_str()))
         (search_box(words))
         (paid)
         ul.ledger {
             @for (screen, title) in screens { li { (link_to(screen, title)) } }
             @for field in found {
                 @let path = &field.path;
-                @let (kind, _, name) = parts(path);
+                @let (kind, _, name) = split_path(path);
                 @let holders = lent.holders(path).len() + elsewhere(path);
-                @let beside = beside(&locale(), &field.beside);
+                @let beside = record_summary(&locale(), &field.beside);
                 li {
                     div.row {
                         a.yours href=(record_path(path)) {
-                            @let value = things::written(&locale(), path, field.r#type.as_str(), &field.value);
+                            @let value = fields::format_value(&locale(), path, field.r#type.as_str(), &field.value);
                             @let shown = hits(&value, words);
                             @if holders > 0 { (marked(shown)) } @else { (shown) }
                         }
@@ -75,7 +75,7 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
                         }
                     }
                     p.small.soft {
-                        @if things::is_mine(path) {
+                        @if fields::is_own_detail(path) {
                             (say("page-about-me"))
                         } @else {
                             (kind_label(&locale(), kind))
@@ -94,7 +94,7 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
 
 /// The text with what was searched for in bold.
 pub fn hits(value: &str, words: &str) -> Markup {
-    let shown = things::shortened(value);
+    let shown = fields::shortened(value);
     let lower = shown.to_lowercase();
     let first = words
         .split_whitespace()

@@ -12,8 +12,8 @@ use allod_api::{
 use allod_formats::offer::facts;
 use allod_messages::{
     answers,
-    customers::{labels, purpose_name, when},
-    selling, things,
+    customers::{labels, purpose_name, time_element},
+    fields, selling,
 };
 use allod_protocol::model::market::{Category, ComputedAnswer};
 use maud::{Markup, Render, html};
@@ -28,7 +28,7 @@ use crate::{
     },
     framework::{
         Choice, FormData, LINES, PageContext, PageError, PageResult, Routes, Tab, bdi, go, local,
-        nothing_there, parts::*, time,
+        nothing_there, parts::*, timestamp_of,
     },
 };
 
@@ -59,7 +59,7 @@ fn places(here: &str) -> Markup {
 }
 
 fn path(offer: &str) -> Url {
-    Url::new(OFFERS).part(offer)
+    Url::new(OFFERS).segment(offer)
 }
 
 async fn selling(context: &PageContext) -> Result<SellingJson, PageError> {
@@ -118,9 +118,9 @@ fn row(offer: &OwnOfferJson) -> Markup {
     let lang = lang();
     html! {
         (titled_row(name_link(path(&offer.offer), &offer.name), html! {
-                (selling::state(lang, offer))
+                (selling::state_text(lang, offer))
                 @if offer.ended.is_none() && !offer.closed && !offer.is_won() {
-                    ", " (locale().until(time(&offer.until)))
+                    ", " (locale().until(timestamp_of(&offer.until)))
                 }
             }))
         p { (selling::category(lang, category_of(offer).as_str())) " · " (selling::price(lang, &offer.file)) }
@@ -170,7 +170,7 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
 fn more(list: Url, next: Option<String>) -> Markup {
     html! {
         @if let Some(next) = next {
-            p { a rel="next" href=(list.with("after", &next).as_str()) { (say("page-more")) } }
+            p { a rel="next" href=(list.with_param("after", &next).as_str()) { (say("page-more")) } }
         }
     }
 }
@@ -188,17 +188,19 @@ async fn one(context: PageContext, id: String) -> PageResult {
         @else { (back(ALL, "offers-place-all")) }
         div.top {
             h1 { (bdi(&offer.name)) }
-            p.lead.sentence { (selling::state(lang(), &offer)) }
+            p.lead.sentence { (selling::state_text(lang(), &offer)) }
             // No event says that a market has taken it, so the screen looks again by itself
             // meanwhile.
-            div.tight data-wait[is_untried] { @for line in selling::places(lang(), &offer) { p { (line) } } }
+            div.tight data-wait[is_untried] {
+                @for line in selling::delivery_sentences(lang(), &offer) { p { (line) } }
+            }
         }
         @if !offer.choices.is_empty() {
             section.part {
                 h2 { (msg!("offers-chosen-count", count = offer.choices.len())) }
                 ul.happened {
                     @for choice in context.paged(&offer.choices) {
-                        li { (when(&locale(), choice.at)) p { (link(&choice.who)) } }
+                        li { (time_element(&locale(), choice.at)) p { (link(&choice.who)) } }
                     }
                 }
                 (context.pager(offer.choices.len()))
@@ -208,8 +210,8 @@ async fn one(context: PageContext, id: String) -> PageResult {
         (content(&offer))
         @if offer.ended.is_none() {
             div.actions {
-                @if is_standing { (button_to(here().word("change"), "offers-change")) }
-                (link_to(here().word("withdraw"), "offers-withdraw"))
+                @if is_standing { (button_to(here().literal_segment("change"), "offers-change")) }
+                (link_to(here().literal_segment("withdraw"), "offers-withdraw"))
             }
         }
     })
@@ -226,9 +228,9 @@ fn content(offer: &OwnOfferJson) -> Markup {
             (detail("offers-column-price", selling::price(lang(), &offer.file)))
             (detail("offers-form-areas", file.areas_text()))
             (detail("offers-form-valid", locale().day(&offer.until)))
-            @for fact in facts::of(category_of(offer)) {
+            @for fact in facts::for_category(category_of(offer)) {
                 @if let Some(value) = file.facts.get(&fact.name) {
-                    (detail(fact.label(lang()).render(), bdi(&things::read(&locale(), value))))
+                    (detail(fact.label(lang()).render(), bdi(&fields::format_untyped(&locale(), value))))
                 }
             }
             (detail("offers-who-may", html! {
@@ -256,12 +258,16 @@ fn criterion(one: &Criterion) -> Markup {
 
     let bounds = one
         .bounds()
-        .map(|(bound, number)| (bound, things::money(&locale(), &number.into())))
-        .chain(one.is.iter().map(|is| ("is", things::read(&locale(), is))))
+        .map(|(bound, number)| (bound, fields::money(&locale(), &number.into())))
+        .chain(
+            one.is
+                .iter()
+                .map(|is| ("is", fields::format_untyped(&locale(), is))),
+        )
         .map(|(bound, value)| msg!(format!("offers-bound-{bound}"), value));
     let label = answers::label(lang(), answer);
     let bounds = all_of(bounds);
-    let unit = format!("offers-unit-{}", answers::key(answer));
+    let unit = format!("offers-unit-{}", answers::id_suffix(answer));
     html! {
         (msg!("offers-criterion", label, bounds))
         @if locale().has(&unit) { " " span.hint { (say(&unit)) } }
@@ -306,7 +312,10 @@ fn writing(
         is_quote: false,
     };
     let (title, action) = match former {
-        Some(former) => ("offers-change", path(&former.offer).word("change")),
+        Some(former) => (
+            "offers-change",
+            path(&former.offer).literal_segment("change"),
+        ),
         None => ("offers-write", path("new")),
     };
 
@@ -398,7 +407,7 @@ async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
     context.question(Tab::Offers, "offers-withdraw").show(html! {
         (back(&here, bdi(&offer.name)))
         (heading(msg!("offers-withdraw-title", name = &offer.name), how))
-        (context.confirm(path(&offer.offer).word("withdraw"), &[], "offers-withdraw", &here, "offers-keep"))
+        (context.confirm(path(&offer.offer).literal_segment("withdraw"), &[], "offers-withdraw", &here, "offers-keep"))
     })
 }
 

@@ -3,7 +3,7 @@
 use std::io;
 
 use allod_api::ZIP_FORMAT;
-use allod_client::files::{Archive, Piece};
+use allod_client::files::{Archive, ArchiveChunk};
 use axum::body::Body;
 use futures::stream;
 use maud::{Markup, html};
@@ -48,8 +48,8 @@ pub async fn with_originals(context: &PageContext) -> PageResult {
         .map_err(|error| context.trouble(&error))?;
     let pieces = stream::try_unfold(archive, |mut archive| async move {
         match archive.next().await {
-            Ok(Piece::Bytes(bytes)) => Ok(Some((bytes, archive))),
-            Ok(Piece::End(_)) => Ok(None),
+            Ok(ArchiveChunk::Bytes(bytes)) => Ok(Some((bytes, archive))),
+            Ok(ArchiveChunk::End(_)) => Ok(None),
             Err(_) => Err(io::Error::from(io::ErrorKind::UnexpectedEof)),
         }
     });

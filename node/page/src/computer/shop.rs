@@ -1,7 +1,7 @@
 //! A company's Today, which shows what waits for it and what its customers did.
 
 use allod_api::{ShowAsk, ShowCustomerNews, ShowPeer, ShowStatus};
-use allod_client::Typed;
+use allod_client::JsonRequest;
 use maud::html;
 
 use crate::{
@@ -122,14 +122,16 @@ pub async fn today(context: &PageContext) -> PageResult {
 }
 
 /// Fetches what has this id, with its shard if that is another than this node's.
-async fn from_its_shard<R: Typed>(
+async fn from_its_shard<R: JsonRequest>(
     context: &PageContext,
     id: &str,
     request: R,
 ) -> Result<(Option<u8>, R::Answer), PageError> {
     let shard = context.shard_of(id).await?;
-    let client = context.client.afresh();
-    shard.into_iter().for_each(|shard| client.keep_to(shard));
+    let client = context.client.with_fresh_scope();
+    shard
+        .into_iter()
+        .for_each(|shard| client.pin_to_shard(shard));
     Ok((
         shard,
         client

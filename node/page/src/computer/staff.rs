@@ -59,7 +59,7 @@ async fn show(context: PageContext) -> PageResult {
             @if logins.is_empty() { (paragraph("staff-none")) }
             (ledger(&logins, |login| html! {
                 div.row {
-                    h3 { (name_link(Url::new(AUDIT).with("by", &login.name), &login.name)) }
+                    h3 { (name_link(Url::new(AUDIT).with_param("by", &login.name), &login.name)) }
                     (context.remove_button("/staff/remove", "name", &login.name, "staff-remove"))
                 }
                 (aside(say(format!("staff-role-{}", login.role))))
@@ -226,8 +226,8 @@ async fn audit(context: PageContext, asked: FormData) -> PageResult {
         @if lines.items.is_empty() { (paragraph(context.counted(0, "audit-none"))) }
         (ledger(&lines.items, line))
         @if let Some(next) = &lines.next {
-            @let same = Url::new(AUDIT).with_some("customer", customer).with_some("by", by);
-            (link_line(same.with("after", next), "page-more"))
+            @let same = Url::new(AUDIT).with_optional_param("customer", customer).with_optional_param("by", by);
+            (link_line(same.with_param("after", next), "page-more"))
         }
     })
 }
@@ -252,7 +252,7 @@ fn line(one: &AuditJson) -> Markup {
         _ => bdi(&one.by),
     };
     let title = html! {
-        (link_to(Url::new(AUDIT).with("by", &one.by), who)) " · " (say(format!("audit-deed-{}", one.deed)))
+        (link_to(Url::new(AUDIT).with_param("by", &one.by), who)) " · " (say(format!("audit-deed-{}", one.deed)))
         @if let (Some(id), Some(name)) = (&one.person, &one.name) { " · " (name_link(customer_path(id), name)) }
     };
 

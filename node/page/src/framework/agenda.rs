@@ -172,7 +172,7 @@ fn entry(context: &PageContext, item: &Item, caveats: &mut Vec<&'static str>) ->
 }
 
 fn path(item: &str) -> Url {
-    Url::new("/today").part(item)
+    Url::new("/today").segment(item)
 }
 
 fn undo_button(context: &PageContext, item: &str, text: impl Phrase) -> Markup {

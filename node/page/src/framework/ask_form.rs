@@ -5,10 +5,10 @@
 
 use allod_protocol::model::time::Timestamp;
 
-use allod_formats::import::field_name;
+use allod_formats::import::derive_field_name;
 use allod_messages::{
     answers,
-    things::{ME, field_label, of_selectors},
+    fields::{ME, field_label, groups_of_selectors},
 };
 use allod_protocol::model::{
     limits::TEXT_MAX_BYTES,
@@ -43,7 +43,10 @@ pub fn offered() -> Vec<(String, Vec<String>)> {
         .into_iter()
         .map(|(name, fields)| (name.to_owned(), selectors(fields)));
     things
-        .chain(ComputedAnswer::iter().map(|one| (answers::key(one), vec![one.as_str().to_owned()])))
+        .chain(
+            ComputedAnswer::iter()
+                .map(|one| (answers::id_suffix(one), vec![one.as_str().to_owned()])),
+        )
         .collect()
 }
 
@@ -55,10 +58,10 @@ pub const SUGGESTED: [&str; 3] = ["door_code", "floor", "delivery_instructions"]
 
 /// The selector of a detail that a company names in these words.
 fn own_selector(words: &str) -> Result<String, &'static str> {
-    let name = field_name(words);
+    let name = derive_field_name(words);
     let suggested = SUGGESTED
         .into_iter()
-        .find(|one| field_name(&field_label(&locale(), ONLY_FOR, one)) == name);
+        .find(|one| derive_field_name(&field_label(&locale(), ONLY_FOR, one)) == name);
     if name == ID_FIELD || !words.contains(|letter: char| letter.is_ascii_alphabetic()) {
         return Err("page-asking-own-unnamed");
     }
@@ -226,7 +229,7 @@ fn own_things(sent: &FormData) -> Markup {
 fn thing(sent: &FormData, name: &str, selectors: &[String]) -> Markup {
     html! {
         fieldset {
-            legend.label { @for thing in of_selectors(&locale(), selectors) { (thing.label) } }
+            legend.label { @for thing in groups_of_selectors(&locale(), selectors) { (thing.label) } }
             div {
                 @for answer in ["no", "needed", "optional"] {
                     (Choice::radio(name, &format!("{name}_{answer}"), answer)

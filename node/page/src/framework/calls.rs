@@ -5,25 +5,25 @@ use allod_api::{
     FieldJson, GrantDirection, GrantJson, Items, ListGrants, OptionalWord, PeerJson, PreviewGrant,
     ReadFields, Request, ShowPeer,
 };
-use allod_client::{Client, ClientError, Pending, Typed, read};
+use allod_client::{Client, ClientError, JsonRequest, PendingAnswer, parse_answer};
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use serde::de::DeserializeOwned;
 
 use super::{Locale, context::PageContext, frame::PageError, parts::*};
 
 impl PageContext {
-    pub fn try_call<R: Typed>(&self, request: R) -> Pending<'static, R::Answer> {
-        send(self.client.clone().speaking(lang()), request.to_call())
+    pub fn try_call<R: JsonRequest>(&self, request: R) -> PendingAnswer<'static, R::Answer> {
+        send(self.client.clone().with_lang(lang()), request.to_call())
     }
 
-    pub async fn call<R: Typed>(&self, request: R) -> Result<R::Answer, PageError> {
+    pub async fn call<R: JsonRequest>(&self, request: R) -> Result<R::Answer, PageError> {
         self.try_call(request)
             .await
             .map_err(|error| self.trouble(&error))
     }
 
     /// If the node refuses, the screen at `back` says why.
-    pub async fn call_or_back<R: Typed>(
+    pub async fn call_or_back<R: JsonRequest>(
         &self,
         request: R,
         back: impl AsRef<str>,
@@ -33,18 +33,21 @@ impl PageContext {
             .map_err(|error| self.refused(back, &error))
     }
 
-    pub async fn try_call_or_none<R: Typed>(
+    pub async fn try_call_or_none<R: JsonRequest>(
         &self,
         request: R,
     ) -> Result<Option<R::Answer>, ClientError> {
         match self.try_call(request).await {
-            Err(ClientError::Answered(error)) if error.code == Code::NotFound => Ok(None),
+            Err(ClientError::Rejected(error)) if error.code == Code::NotFound => Ok(None),
             other => other.map(Some),
         }
     }
 
     /// Returns `None` for "not found".
-    pub async fn call_or_none<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, PageError> {
+    pub async fn call_or_none<R: JsonRequest>(
+        &self,
+        request: R,
+    ) -> Result<Option<R::Answer>, PageError> {
         self.try_call_or_none(request)
             .await
             .map_err(|error| self.trouble(&error))
@@ -52,23 +55,26 @@ impl PageContext {
 
     /// Asks for something that the screen can do without. Only an answer that does not fit is an
     /// error.
-    pub async fn call_if_any<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, PageError> {
+    pub async fn call_if_any<R: JsonRequest>(
+        &self,
+        request: R,
+    ) -> Result<Option<R::Answer>, PageError> {
         self.try_call(request.to_call().untyped())
             .await
             .ok()
-            .map(read)
+            .map(parse_answer)
             .transpose()
             .map_err(|error| self.trouble(&error))
     }
 
     /// Sends a request that requires the passphrase each time.
-    pub fn call_proved<R: Typed>(
+    pub fn call_proved<R: JsonRequest>(
         &self,
         request: R,
         passphrase: &str,
-    ) -> Pending<'static, R::Answer> {
+    ) -> PendingAnswer<'static, R::Answer> {
         let client = self.client.clone();
-        client.prove(passphrase);
+        client.set_passphrase(passphrase);
         send(client, request.to_call())
     }
 
@@ -180,6 +186,6 @@ pub async fn all<T: DeserializeOwned + 'static>(
 fn send<A: DeserializeOwned + 'static>(
     client: Client,
     call: allod_api::Call<A>,
-) -> Pending<'static, A> {
+) -> PendingAnswer<'static, A> {
     Box::pin(async move { client.call(call).await })
 }

@@ -1,7 +1,7 @@
 //! Wording for a company's state, its problems and its unconfirmed purges.
 
 use allod_api::{GrantJson, PeerJson};
-use allod_protocol::step::command::{PeerState, Unconfirmed};
+use allod_protocol::step::command::{PeerState, UnconfirmedPurge};
 use itertools::Itertools;
 use maud::{Markup, Render};
 
@@ -10,7 +10,7 @@ use super::parts::*;
 /// Renders a company's problems that do not stop the relationship.
 pub fn about(peer: &PeerJson) -> Option<Markup> {
     let mut sentences = peer.concerns.iter().filter_map(|concern| {
-        locale().terminal(msg!(concern.id, count = concern.count, peer = &peer.peer))
+        locale().terminal_line(msg!(concern.id, count = concern.count, peer = &peer.peer))
     });
     (!peer.concerns.is_empty()).then(|| sentences.join(" ").render())
 }
@@ -22,11 +22,15 @@ pub fn unconfirmed(grants: &[GrantJson]) -> Option<Markup> {
         grants
             .iter()
             .find_map(|grant| match grant.unconfirmed.as_ref()?.known()? {
-                Unconfirmed::Heard => Some(("purge-unconfirmed-heard", grant)),
-                Unconfirmed::Lost => Some(("purge-unconfirmed-lost", grant)),
-                Unconfirmed::Untold => None,
+                UnconfirmedPurge::Heard => Some(("purge-unconfirmed-heard", grant)),
+                UnconfirmedPurge::Lost => Some(("purge-unconfirmed-lost", grant)),
+                UnconfirmedPurge::Untold => None,
             })?;
-    Some(locale().terminal(msg!(id, peer = &grant.peer))?.render())
+    Some(
+        locale()
+            .terminal_line(msg!(id, peer = &grant.peer))?
+            .render(),
+    )
 }
 
 /// Describes a relationship that is frozen, paused, ended or not yet confirmed. Of any other, it

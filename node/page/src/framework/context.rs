@@ -71,9 +71,11 @@ impl PageContext {
         };
         let query = FormData::of_query(&parts.uri);
         let shard = parts.extensions.get().map(|OnShard(shard)| *shard);
-        let client = page.client().afresh();
-        let client = client.acting_for(employee.as_ref().map(|one| one.login.clone()));
-        shard.into_iter().for_each(|shard| client.keep_to(shard));
+        let client = page.client().with_fresh_scope();
+        let client = client.with_login(employee.as_ref().map(|one| one.login.clone()));
+        shard
+            .into_iter()
+            .for_each(|shard| client.pin_to_shard(shard));
         let page = page.clone();
         let headers = headers.clone();
 
@@ -140,7 +142,7 @@ impl PageContext {
     /// Returns the path of the screen that asks for the passphrase and then comes back here.
     pub fn opening(&self) -> String {
         Url::new("/open")
-            .with("then", &on_shard(self.shard, &self.here.to_string()))
+            .with_param("then", &on_shard(self.shard, &self.here.to_string()))
             .as_str()
             .to_owned()
     }

@@ -113,7 +113,7 @@ impl<'f> Field<'f> {
             complete: "new-password",
             ..Field::passphrase(name, label)
         };
-        let words = allod_core::passphrase::suggestion();
+        let words = allod_core::passphrase::generate_suggestion();
         html! {
             (field("p1", label.markup()).checked(is_wrong)) (field("p2", say("page-passphrase-again")))
             p.soft { (say("page-passphrase-suggestion")) " " b lang="en" { (words) } }

@@ -162,7 +162,10 @@ impl FormData {
     /// `then`. It is never another site.
     pub fn then(&self) -> String {
         if let Some(link) = self.some("link") {
-            return Url::new("/connect").with("text", link).as_str().to_owned();
+            return Url::new("/connect")
+                .with_param("text", link)
+                .as_str()
+                .to_owned();
         }
 
         let then = self.exact("then");
@@ -184,7 +187,7 @@ pub fn chosen<T: DeserializeOwned>(word: &str) -> Result<T, ClientError> {
         let refusal = NodeRefusal::BadBody {
             why: error.to_string(),
         };
-        ClientError::Answered(Box::new(error_json(&refusal.into()).error))
+        ClientError::Rejected(Box::new(error_json(&refusal.into()).error))
     })
 }
 

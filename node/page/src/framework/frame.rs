@@ -17,10 +17,10 @@ use super::{
     context::{IDLE_MAX, PageContext},
     document::{LOGO, document},
     employee::SIGN_OUT,
-    late,
     parts::*,
     places::company_path,
     shards::{AWAY, leading_to},
+    warning_span,
 };
 
 /// How many tabs fit at the bottom of a narrow screen. The stylesheet shows one more at the top.
@@ -224,11 +224,11 @@ impl PageContext {
     /// Renders an error screen that says what went wrong, what is safe, and what to do.
     pub fn trouble(&self, error: &ClientError) -> PageError {
         let (id, status, why) = match error {
-            ClientError::Answered(error) if error.code == Code::Locked => {
+            ClientError::Rejected(error) if error.code == Code::Locked => {
                 return go(self.opening()).into();
             }
-            ClientError::Answered(error) if error.id == AWAY => return self.shard_away(error),
-            ClientError::Answered(error) => {
+            ClientError::Rejected(error) if error.id == AWAY => return self.shard_away(error),
+            ClientError::Rejected(error) => {
                 let code = error.code.known().unwrap_or(Code::Failed);
                 let id = match code {
                     _ if error.id == "node-outcome-unknown" => "page-trouble-stopped",
@@ -243,25 +243,25 @@ impl PageContext {
                 // only add ids.
                 (
                     id,
-                    allod_messages::failure::status(code),
+                    allod_messages::failure::http_status(code),
                     (code != Code::NotFound).then(|| self.reason(error)),
                 )
             }
             ClientError::NotRunning if self.page.host().is_first_visit() => {
                 return go("/first").into();
             }
-            ClientError::NotRunning | ClientError::Refused(_) => {
+            ClientError::NotRunning | ClientError::ConnectFailed(_) => {
                 ("page-trouble-stopped", StatusCode::BAD_GATEWAY, None)
             }
-            ClientError::Silent(_) | ClientError::Broken(_) => {
+            ClientError::TimedOut(_) | ClientError::Broken(_) => {
                 ("page-trouble-silent", StatusCode::BAD_GATEWAY, None)
             }
         };
 
         let outcome = match error {
-            ClientError::Answered(error) if error.id == "node-import-cut-short" => None,
-            ClientError::Answered(error) if may_have_changed(error) => Some("page-trouble-unsure"),
-            ClientError::Silent(_) | ClientError::Broken(_) => Some("page-trouble-unsure"),
+            ClientError::Rejected(error) if error.id == "node-import-cut-short" => None,
+            ClientError::Rejected(error) if may_have_changed(error) => Some("page-trouble-unsure"),
+            ClientError::TimedOut(_) | ClientError::Broken(_) => Some("page-trouble-unsure"),
             _ => Some("page-trouble-safe"),
         };
         let content = html! {
@@ -302,7 +302,7 @@ impl PageContext {
     /// Returns the first of the terminal's two error lines, which says what happened.
     #[must_use]
     pub fn reason(&self, error: &ErrorBody) -> String {
-        let known = locale().terminal(msg!(error.id, ..Facts::of_map(&error.facts)));
+        let known = locale().terminal_line(msg!(error.id, ..Facts::from_map(&error.facts)));
         known.unwrap_or_else(|| error.message.clone())
     }
 
@@ -310,15 +310,17 @@ impl PageContext {
     /// own.
     pub fn refusal(&self, error: &ClientError) -> Result<String, PageError> {
         match error {
-            ClientError::Answered(error) if is_refusal(error) => Ok(self.reason(error)),
+            ClientError::Rejected(error) if is_refusal(error) => Ok(self.reason(error)),
             error => Err(self.trouble(error)),
         }
     }
 
     /// Redirects to a screen that begins by saying why the node refused.
     pub fn refused(&self, path: impl AsRef<str>, error: &ClientError) -> PageError {
-        self.refusal(error)
-            .map_or_else(|trouble| trouble, |why| self.tell(path, late(why)).into())
+        self.refusal(error).map_or_else(
+            |trouble| trouble,
+            |why| self.tell(path, warning_span(why)).into(),
+        )
     }
 }
 

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{EntryJson, ReadLatest, ShowUseTotals, Text, Time, to_texts};
 use allod_messages::{
+    fields::{self, FieldGroup, as_strs},
     locale::{bdi, marked},
-    things::{self, Thing, texts},
 };
 use allod_protocol::model::market::ComputedAnswer;
 use itertools::Itertools;
@@ -155,7 +155,7 @@ pub async fn of_late(
         let usual = context
             .call(ShowUseTotals::new(&used.peer))
             .await?
-            .exceeded();
+            .exceeded_usual_count();
         if usual.is_some() || used.since.is_some() {
             event.said = html! {
                 (event.said) br;
@@ -221,7 +221,7 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     let selectors = if entry.selectors.is_empty() {
         listed("selectors")
     } else {
-        texts(&entry.selectors)
+        as_strs(&entry.selectors)
     };
 
     // An older copy of a home hears of uses under loans that it does not know.
@@ -243,7 +243,7 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     } else if id == "page-happened-took-back" {
         list_things(&selectors, |thing| {
             if is_own(thing) {
-                bdi(&things::theirs(&locale(), &thing.label))
+                bdi(&fields::their_label(&locale(), &thing.label))
             } else {
                 bdi(&thing.label)
             }
@@ -253,14 +253,18 @@ fn tell(entry: &EntryJson) -> Option<Event> {
     } else if id == "page-happened-gift"
         && selectors
             .iter()
-            .all(|selector| things::parts(selector).1 == "*")
+            .all(|selector| fields::split_path(selector).1 == "*")
     {
         // A standing gift names each column of a kind.
-        let kinds = BTreeSet::from_iter(selectors.iter().map(|selector| things::parts(selector).0));
+        let kinds = BTreeSet::from_iter(
+            selectors
+                .iter()
+                .map(|selector| fields::split_path(selector).0),
+        );
         some_of(
             kinds
                 .into_iter()
-                .map(|kind| bdi(&things::kind_label(&locale(), kind))),
+                .map(|kind| bdi(&fields::kind_label(&locale(), kind))),
         )
     } else {
         mention_own(&selectors)
@@ -342,18 +346,22 @@ pub fn mention_theirs(selectors: &[impl AsRef<str>]) -> Markup {
     list_things(selectors, |thing| bdi(&thing.label))
 }
 
-fn list_things(selectors: &[impl AsRef<str>], name: fn(&Thing) -> Markup) -> Markup {
-    some_of(things::of_selectors(&locale(), selectors).iter().map(name))
+fn list_things(selectors: &[impl AsRef<str>], name: fn(&FieldGroup) -> Markup) -> Markup {
+    some_of(
+        fields::groups_of_selectors(&locale(), selectors)
+            .iter()
+            .map(name),
+    )
 }
 
-fn is_own(thing: &Thing) -> bool {
+fn is_own(thing: &FieldGroup) -> bool {
     thing
         .selectors
         .iter()
-        .all(|selector| things::is_mine(selector) || things::is_only_for(selector))
+        .all(|selector| fields::is_own_detail(selector) || fields::is_only_for(selector))
 }
 
-fn own_name(thing: &Thing) -> Markup {
+fn own_name(thing: &FieldGroup) -> Markup {
     match thing
         .selectors
         .first()
@@ -363,7 +371,7 @@ fn own_name(thing: &Thing) -> Markup {
             "answers-mention",
             label = allod_messages::answers::label(lang(), answer)
         )),
-        None if is_own(thing) => things::yours(&locale(), &thing.label).render(),
+        None if is_own(thing) => fields::your_label(&locale(), &thing.label).render(),
         None => bdi(&thing.label),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::{any::Any, io::Cursor};
 
-use allod_core::{failure::Failure, restore::Opened};
+use allod_core::{failure::Failure, restore::UnlockedBackup};
 use allod_messages::Lang;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::time::Timestamp;
@@ -78,7 +78,7 @@ pub trait PhoneHost: Sync {
     fn create(&self, name: String) -> BoxFuture<'_, Result<(), Failure>>;
 
     /// Makes a home from a backup, and starts its node.
-    fn restore(&self, backup: Opened<Cursor<Bytes>>) -> BoxFuture<'_, Result<(), Failure>>;
+    fn restore(&self, backup: UnlockedBackup<Cursor<Bytes>>) -> BoxFuture<'_, Result<(), Failure>>;
 
     /// The 24 words, until the person has shown that she has written them down.
     fn unconfirmed_words(&self) -> BoxFuture<'_, Result<Option<Zeroizing<String>>, Failure>>;

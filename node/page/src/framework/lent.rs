@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use allod_api::GrantJson;
 use allod_messages::{
-    locale::time,
-    things::{is_only_for, parts},
+    fields::{is_only_for, split_path},
+    locale::timestamp_of,
 };
 use allod_protocol::{
     model::time::Timestamp,
@@ -91,7 +91,7 @@ impl Lent {
         }
         let mut companies = self.overview.as_ref()?.companies.iter();
         companies
-            .find(|(_, company)| company.id == parts(path).1)
+            .find(|(_, company)| company.id == split_path(path).1)
             .map(|(name, _)| name.as_str())
     }
 
@@ -164,7 +164,7 @@ impl Lent {
 fn last_end<'g>(grants: impl IntoIterator<Item = &'g Arc<GrantJson>>) -> Option<Timestamp> {
     grants
         .into_iter()
-        .map(|grant| time(&grant.until))
+        .map(|grant| timestamp_of(&grant.until))
         .max_by_key(|end| (end.is_none(), *end))?
 }
 
@@ -181,8 +181,8 @@ pub fn is_running(grant: &GrantJson) -> bool {
 pub fn covers(selector: &str, path: &str) -> bool {
     selector == path
         || selector.contains('*') && {
-            let (kind, id, field) = parts(selector);
-            let (path_kind, _, path_field) = parts(path);
+            let (kind, id, field) = split_path(selector);
+            let (path_kind, _, path_field) = split_path(path);
             (kind, id, field) == (path_kind, "*", path_field)
         }
 }

@@ -42,7 +42,7 @@ async fn live(
     let told = stream::unfold(events, |mut events| async move {
         events.next().await.ok()??;
         // One refresh covers all events that arrived together.
-        events.forget_ready();
+        events.clear_buffered();
         Some((news(), events))
     });
     let told = stream::select(

@@ -8,7 +8,7 @@
 use std::{cmp::Reverse, collections::HashMap, fmt::Display, time::Duration};
 
 use allod_api::{Items, Request, Url};
-use allod_client::{Client, ClientError, Pending, Typed};
+use allod_client::{Client, ClientError, JsonRequest, PendingAnswer};
 use allod_finance::days_between;
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
@@ -25,7 +25,7 @@ const SOON_DAYS: i64 = 14;
 const LATER_DAYS: i64 = 7;
 
 /// A source's items, still to be awaited.
-pub type Source<'r> = Pending<'r, Vec<Item>>;
+pub type Source<'r> = PendingAnswer<'r, Vec<Item>>;
 
 /// What sort of news an item is. It decides the order where deadline and money do not.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -355,7 +355,7 @@ impl Reader {
     pub fn unattended(page: &Page) -> Self {
         Self {
             page: page.clone(),
-            client: page.client().afresh(),
+            client: page.client().with_fresh_scope(),
             token: String::new(),
         }
     }
@@ -365,7 +365,7 @@ impl Reader {
     }
 
     /// Asks the control API.
-    pub fn call<R: Typed>(&self, request: R) -> Pending<'_, R::Answer> {
+    pub fn call<R: JsonRequest>(&self, request: R) -> PendingAnswer<'_, R::Answer> {
         self.client.call(request)
     }
 
@@ -393,7 +393,7 @@ impl Reader {
     /// Where a form is sent, with its token.
     pub fn to(&self, path: impl AsRef<str>) -> String {
         Url::new(path.as_ref())
-            .with("token", &self.token)
+            .with_param("token", &self.token)
             .as_str()
             .to_owned()
     }

@@ -9,7 +9,7 @@ use std::{collections::BTreeMap, sync::Arc};
 use allod_api::{
     AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadRecent,
 };
-use allod_messages::things::texts;
+use allod_messages::fields::as_strs;
 use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
 
@@ -75,7 +75,7 @@ impl PageContext {
         };
         let after = cached.as_ref().map(|known| known.revision);
         let changes = self.call(ListChanges::new().after(after)).await?;
-        let changed = texts(changes.peers.as_deref().unwrap_or_default());
+        let changed = as_strs(changes.peers.as_deref().unwrap_or_default());
         let updatable = if changes.peers.is_some() {
             cached.as_ref()
         } else {

@@ -6,7 +6,7 @@
 pub use allod_messages::locale::locale;
 use allod_messages::{
     Lang, Message,
-    locale::{bdi, late, marked},
+    locale::{bdi, marked, warning_span},
 };
 use maud::{Markup, Render, html};
 
@@ -130,7 +130,7 @@ pub fn succeeded(text: impl Phrase) -> Markup {
 
 /// A sentence that says what failed.
 pub fn failed(text: impl Phrase) -> Markup {
-    late(text.markup())
+    warning_span(text.markup())
 }
 
 /// A note with a title, such as a warning above a form's button.
@@ -269,7 +269,7 @@ pub fn all_of(parts: impl IntoIterator<Item = impl Render>) -> Markup {
 
 /// Works like [`all_of`], but a long list ends with the number of the others.
 pub fn some_of(parts: impl IntoIterator<Item = impl Render>) -> Markup {
-    locale().some_of(&Vec::from_iter(parts.into_iter().map(|part| part.render())))
+    locale().short_list(&Vec::from_iter(parts.into_iter().map(|part| part.render())))
 }
 
 /// Lists names in a sentence. A long list ends with the number of the others.

@@ -1,7 +1,7 @@
 //! The addresses of screens that many others link to, and the tabs between them.
 
-use allod_api::{Url, addressee};
-use allod_messages::things::parts;
+use allod_api::{Url, addressee_id};
+use allod_messages::fields::split_path;
 use maud::{Markup, html};
 
 use super::parts::*;
@@ -57,16 +57,16 @@ pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
 /// The screen of a company's customer, by the id of the relationship.
 #[must_use]
 pub fn customer_path(id: &str) -> String {
-    Url::new("/customers").part(id).as_str().to_owned()
+    Url::new("/customers").segment(id).as_str().to_owned()
 }
 
 /// Returns the path of the screen that revokes these selectors, or everything if there are none.
 #[must_use]
 pub fn take_back_path(peer: &str, selectors: &[String]) -> String {
-    let url = Url::new("/take-back").with("from", peer);
+    let url = Url::new("/take-back").with_param("from", peer);
     selectors
         .iter()
-        .fold(url, |url, selector| url.with("what", selector))
+        .fold(url, |url, selector| url.with_param("what", selector))
         .as_str()
         .to_owned()
 }
@@ -74,8 +74,12 @@ pub fn take_back_path(peer: &str, selectors: &[String]) -> String {
 /// The page of a record.
 #[must_use]
 pub fn record_path(record: &str) -> String {
-    let (kind, id, _) = parts(record);
-    Url::new("/data").part(kind).part(id).as_str().to_owned()
+    let (kind, id, _) = split_path(record);
+    Url::new("/data")
+        .segment(kind)
+        .segment(id)
+        .as_str()
+        .to_owned()
 }
 
 /// The page of a company, by a peer's name or by an id or handle of the register.
@@ -90,7 +94,7 @@ pub fn company_path(peer: &str) -> String {
         ""
     };
     Url::new("/companies")
-        .part(&format!("{space}{peer}"))
+        .segment(&format!("{space}{peer}"))
         .as_str()
         .to_owned()
 }
@@ -99,7 +103,7 @@ pub fn company_path(peer: &str) -> String {
 /// is never meant.
 #[must_use]
 pub fn payee_page(payee: &str) -> String {
-    company_path(&addressee("", payee))
+    company_path(&addressee_id("", payee))
 }
 
 /// Renders the navigation within one tab.

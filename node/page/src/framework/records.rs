@@ -1,8 +1,8 @@
 //! Fetches the user's own records for several screens.
 
 use allod_api::{FieldJson, SetFields, SetItemJson, Text};
-use allod_client::Typed;
-use allod_messages::things::{self, ME};
+use allod_client::JsonRequest;
+use allod_messages::fields::{self, ME};
 use maud::html;
 
 use super::{
@@ -17,7 +17,10 @@ const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 
 /// Calls a route that needs the search index. If the index is still being built, after unlocking or
 /// a large import, returns a waiting screen instead.
-pub async fn indexed<R: Typed>(context: &PageContext, request: R) -> Result<R::Answer, PageError> {
+pub async fn indexed<R: JsonRequest>(
+    context: &PageContext,
+    request: R,
+) -> Result<R::Answer, PageError> {
     context
         .within(INDEX_AWAITED, context.call(request))
         .await
@@ -38,7 +41,7 @@ pub async fn indexed<R: Typed>(context: &PageContext, request: R) -> Result<R::A
 
 /// The person's own details, by field name; empty where there are none.
 pub async fn own_details(context: &PageContext) -> Result<Vec<FieldJson>, PageError> {
-    Ok(things::in_order(&context.fields_or_none(ME).await?))
+    Ok(fields::in_schema_order(&context.fields_or_none(ME).await?))
 }
 
 /// The text of one of those details, which is empty if it is missing.

@@ -1,7 +1,7 @@
 //! Finds the shard of a screen, and says which shards a screen covers.
 
 use allod_api::FindShard;
-use allod_client::shards::listed;
+use allod_client::shards::format_shards;
 use axum::{
     http::Uri,
     response::{IntoResponse, Redirect, Response},
@@ -21,7 +21,12 @@ impl PageContext {
         let Some((own, _)) = self.page.host().several_shards() else {
             return Ok(None);
         };
-        let found = self.page.client().afresh().call(FindShard::new(id)).await;
+        let found = self
+            .page
+            .client()
+            .with_fresh_scope()
+            .call(FindShard::new(id))
+            .await;
         Ok(found
             .map_err(|error| self.trouble(&error))?
             .shard
@@ -82,7 +87,7 @@ impl PageContext {
         say(msg!(
             "page-shards-operator",
             count = shards.len(),
-            shards = listed(shards)
+            shards = format_shards(shards)
         ))
     }
 

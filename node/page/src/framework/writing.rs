@@ -3,8 +3,8 @@
 use allod_api::{SetFields, SetItemJson, Url, WrittenJson};
 use allod_client::ClientError;
 use allod_messages::{
+    fields::{self, field_label, split_path},
     letter_format::long_date,
-    things::{self, field_label, parts},
     typed,
 };
 use allod_protocol::model::value::Type;
@@ -48,7 +48,7 @@ pub async fn write_labelled(
         .try_call(SetFields::new(items))
         .await
         .map_err(|error| match error {
-            ClientError::Answered(error) if is_refusal(&error) => {
+            ClientError::Rejected(error) if is_refusal(&error) => {
                 let example = locale().find(&format!("page-write-{}", error.fact("expected")));
                 not_kept(
                     context,
@@ -67,9 +67,9 @@ pub async fn write_labelled(
 /// # Errors
 /// The id of the sentence that says how to type it.
 fn understood(path: &str, text: &str) -> Result<String, &'static str> {
-    Ok(match things::type_at(path) {
-        Some(Type::Date) => typed::day_first(text).unwrap_or_else(|| text.to_owned()),
-        Some(Type::Decimal) => typed::amount(text, lang()).ok_or("page-write-decimal")?,
+    Ok(match fields::type_at(path) {
+        Some(Type::Date) => typed::normalise_day_first(text).unwrap_or_else(|| text.to_owned()),
+        Some(Type::Decimal) => typed::normalise_amount(text, lang()).ok_or("page-write-decimal")?,
         Some(Type::List) if !text.starts_with('[') => serde_json::Value::from_iter(
             text.split(',')
                 .map(str::trim)
@@ -83,13 +83,13 @@ fn understood(path: &str, text: &str) -> Result<String, &'static str> {
 /// Says how each date was read whose day could be taken for its month.
 pub fn dates_read(fields: &[(String, &str)]) -> Markup {
     let read = fields.iter().filter_map(|(path, text)| {
-        let is_open = things::type_at(path) == Some(Type::Date)
-            && typed::written(Type::Date, text, lang()).is_none();
+        let is_open = fields::type_at(path) == Some(Type::Date)
+            && typed::normalise(Type::Date, text, lang()).is_none();
         if !is_open {
             return None;
         }
 
-        let day = typed::day_first(text)?.parse().ok()?;
+        let day = typed::normalise_day_first(text)?.parse().ok()?;
         Some((
             path,
             msg!(
@@ -110,7 +110,7 @@ fn not_kept(
     why: &str,
     then: &str,
 ) -> PageError {
-    let label = |path: &str| field_label(&locale(), parts(path).0, parts(path).2);
+    let label = |path: &str| field_label(&locale(), split_path(path).0, split_path(path).2);
     let wrong = fields
         .iter()
         .position(|(path, _)| refused == path)
@@ -120,7 +120,7 @@ fn not_kept(
         (back("/data", "page-place-data"))
         div.top { h1 { (title) } }
         div.note.bad role="alert" { p { (say("page-trouble-safe")) " " b #said { (why) } } }
-        (context.part_form(Url::new("/set/again").with("then", then), html! {
+        (context.part_form(Url::new("/set/again").with_param("then", then), html! {
             @for (place, (path, value)) in fields.iter().enumerate() {
                 (Field::text(path, label(path).render(), value).checked(place == wrong))
             }

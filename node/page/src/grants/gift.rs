@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use allod_api::{GiveBack, GrantJson, INVOICE_KIND, ShowGrant, Url};
-use allod_messages::things::{kind_label, parts};
+use allod_messages::fields::{kind_label, split_path};
 use allod_protocol::step::command::GrantState;
 use maud::{Markup, html};
 
@@ -28,7 +28,12 @@ pub fn held(grants: &[GrantJson]) -> Markup {
 }
 
 fn row(grant: &GrantJson) -> Markup {
-    let kinds = BTreeSet::from_iter(grant.selectors.iter().map(|selector| parts(selector).0));
+    let kinds = BTreeSet::from_iter(
+        grant
+            .selectors
+            .iter()
+            .map(|selector| split_path(selector).0),
+    );
     let (state, action) = words(grant);
     html! {
         div.row {
@@ -41,8 +46,8 @@ fn row(grant: &GrantJson) -> Markup {
                 br; (soft(state))
                 @if grant.is_gift() {
                     @for kind in kinds {
-                        " " (link_to(Url::new("/data").part(kind), "page-gift-see"))
-                        " · " (link_to(Url::new("/gifts").part(&grant.peer).part(kind), "page-gift-counts"))
+                        " " (link_to(Url::new("/data").segment(kind), "page-gift-see"))
+                        " · " (link_to(Url::new("/gifts").segment(&grant.peer).segment(kind), "page-gift-counts"))
                     }
                 }
             }
@@ -98,7 +103,7 @@ fn words(grant: &GrantJson) -> (&'static str, &'static str) {
 }
 
 fn path(grant: &GrantJson) -> Url {
-    Url::new("/give-back").part(&grant.grant)
+    Url::new("/give-back").segment(&grant.grant)
 }
 
 fn is_active(grant: &GrantJson) -> bool {

@@ -50,12 +50,12 @@ pub async fn begin(context: PageContext, sent: FormData) -> PageResult {
         .await
     {
         Ok(_) => return Ok(context.done("/", "page-retry-begun")),
-        Err(ClientError::Answered(error)) if error.code == Code::Conflict => {
+        Err(ClientError::Rejected(error)) if error.code == Code::Conflict => {
             say("page-retry-too-many")
         }
         Err(error) => bdi(&context.refusal(&error)?),
     };
-    Ok(context.tell(Url::new("/connect").with("text", typed), failed(why)))
+    Ok(context.tell(Url::new("/connect").with_param("text", typed), failed(why)))
 }
 
 pub async fn stop(context: PageContext, id: String) -> PageResult {
@@ -156,7 +156,7 @@ fn at(id: &str, moment: &Time) -> Markup {
     say(msg!(
         id,
         day = locale().date(moment.0),
-        time = locale().clock(moment.0)
+        time = locale().time_of_day(moment.0)
     ))
 }
 

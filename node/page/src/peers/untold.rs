@@ -6,11 +6,11 @@ use allod_api::{CopyAccess, ListUntold, PeerJson, ShowPeer, UntoldJson, UntoldPe
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
-use allod_protocol::step::command::Hindrance;
+use allod_protocol::step::command::DeliveryObstacle;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, time,
+    Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, timestamp_of,
 };
 
 /// How long Today keeps showing it after the peer's time to read has run out.
@@ -29,7 +29,7 @@ fn title(peer: &str, untold: &UntoldJson) -> Markup {
     } else {
         mention(selectors)
     };
-    if Progress::of_untold(untold).may_go_to_copy() {
+    if Progress::from_undelivered(untold).may_go_to_copy() {
         return say(msg!("page-untold-title-copy", peer, things));
     }
     say(msg!("page-untold-title", peer, things))
@@ -42,7 +42,7 @@ fn line(view: &PeerJson, untold: &UntoldJson) -> Markup {
         return say_about("unrecognised-taken", peer);
     }
 
-    let progress = Progress::of_untold(untold).with(view);
+    let progress = Progress::from_undelivered(untold).with_peer_state(view);
     let status = if progress.is_unreached() {
         msg!(
             "page-untold-away",
@@ -50,9 +50,9 @@ fn line(view: &PeerJson, untold: &UntoldJson) -> Markup {
             since = locale().since(untold.since.0)
         )
     } else {
-        progress.of_end(peer, &view.markets)
+        progress.revocation_message(peer, &view.markets)
     };
-    let until = locale().until(time(&untold.readable_until));
+    let until = locale().until(timestamp_of(&untold.readable_until));
     say(msg!(
         "page-untold-line",
         status = say(status),
@@ -63,7 +63,7 @@ fn line(view: &PeerJson, untold: &UntoldJson) -> Markup {
 
 /// The screen that looks for a peer at the addresses of a new code.
 pub fn moved_path(peer: &str) -> Url {
-    Url::new("/connect").with("moved", peer)
+    Url::new("/connect").with_param("moved", peer)
 }
 
 /// Renders the sentence for lists, if a revocation has not reached the peer.
@@ -75,11 +75,11 @@ pub fn short(peer: &PeerJson) -> Option<Markup> {
 pub fn note(peer: &PeerJson) -> Option<Markup> {
     let name = &peer.peer;
     let untold = peer.untold.as_ref()?;
-    let progress = Progress::of_untold(untold).with(peer);
-    let is_wait = progress.may_go_to_copy() || progress.because == Some(Hindrance::Paused);
+    let progress = Progress::from_undelivered(untold).with_peer_state(peer);
+    let is_wait = progress.may_go_to_copy() || progress.because == Some(DeliveryObstacle::Paused);
     let advice = if is_wait {
         say_about("page-untold-do-wait", name)
-    } else if progress.because == Some(Hindrance::Market) {
+    } else if progress.because == Some(DeliveryObstacle::Market) {
         say_about("page-untold-do-market", name)
     } else {
         say_about("page-untold-do", name)

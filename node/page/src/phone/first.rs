@@ -4,9 +4,9 @@
 //! later. Anybody can make a link, so opening one contacts nobody and changes nothing.
 
 use allod_api::{Url, invitation_markets};
-use allod_core::{failure::NodeRefusal, own_name::node_name, restore::Opened};
-use allod_messages::{Lang, things::texts};
-use allod_protocol::peer::{pairing::invitation::read_invitation, platform::Platform};
+use allod_core::{failure::NodeRefusal, own_name::validate_node_name, restore::UnlockedBackup};
+use allod_messages::{Lang, fields::as_strs};
+use allod_protocol::peer::{pairing::invitation::parse_scanned, platform::Platform};
 use axum::{extract::Multipart, http::StatusCode, response::Response};
 use maud::{Markup, html};
 
@@ -34,7 +34,7 @@ pub fn routes() -> Routes {
 
 /// The markets that a code names, or the sentence that says why a phone can't use it.
 fn markets_of(code: &str) -> Result<Vec<String>, String> {
-    let scanned = read_invitation(code).map_err(|_| say_text("page-connect-not-a-code"))?;
+    let scanned = parse_scanned(code).map_err(|_| say_text("page-connect-not-a-code"))?;
     let markets = invitation_markets(&scanned, Platform::Phone);
     if markets.is_empty() {
         Err(say_text((NodeRefusal::CodeNotForPhones {}).id()))
@@ -46,14 +46,14 @@ fn markets_of(code: &str) -> Result<Vec<String>, String> {
 async fn scanned(context: PageContext, given: FormData) -> PageResult {
     let code = given.exact("text");
     if context.page.host().is_first_visit() {
-        return Ok(go(Url::new("/first").with("text", code)));
+        return Ok(go(Url::new("/first").with_param("text", code)));
     }
 
     // A locked app asks for the passphrase now, and then comes back here with the code.
     context.overview().await?;
     match markets_of(code) {
         Ok(markets) => {
-            pairing::markets_question(&context, code, Aim::Company, &texts(&markets)).await
+            pairing::markets_question(&context, code, Aim::Company, &as_strs(&markets)).await
         }
         Err(why) => pairing::refuse(&context, "", Aim::Company, why).await,
     }
@@ -77,7 +77,7 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
             (notes::trust(&context))
             @match (code, &markets) {
                 (Some(code), Some(Ok(markets))) => {
-                    (pairing::named_markets(&context, code, &texts(markets)).await?)
+                    (pairing::named_markets(&context, code, &as_strs(markets)).await?)
                     (submit("page-markets-accept-do"))
                 },
                 (_, Some(Err(why))) => { div.note.bad { p { (why) } } (submit("page-go-on")) },
@@ -97,11 +97,11 @@ async fn welcome(context: PageContext, given: FormData) -> PageResult {
 
 async fn language(context: PageContext, sent: FormData) -> Response {
     context.page.host().speak(sent.lang());
-    go(Url::new("/first").with_some("text", sent.some("text")))
+    go(Url::new("/first").with_optional_param("text", sent.some("text")))
 }
 
 async fn create(mut context: PageContext, sent: FormData) -> PageResult {
-    let made = match node_name(sent.one("name")) {
+    let made = match validate_node_name(sent.one("name")) {
         Ok(name) => context.phone().create(name).await.map_err(why_failed),
         Err(_) => Err(failed("page-first-name-none")),
     };
@@ -131,8 +131,8 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
     let (sent, files) = FormData::with_files(form).await.unwrap_or_default();
     let restoring = async {
         let (backup, path) = recovery::sent_backup(&context, &sent, files).await?;
-        let opened = Opened::new(backup, path, sent.exact("words")).map_err(why_failed)?;
-        let at = opened.about.at;
+        let opened = UnlockedBackup::new(backup, path, sent.exact("words")).map_err(why_failed)?;
+        let at = opened.about.created_at;
         context
             .phone()
             .restore(opened)

@@ -10,7 +10,7 @@ use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
-    framework::{PageContext, PageError, parts::*, time},
+    framework::{PageContext, PageError, parts::*, timestamp_of},
     market_backup,
 };
 
@@ -59,7 +59,7 @@ pub async fn before_lending(context: &PageContext, peer: &PeerJson) -> Result<Ma
             .cloned(),
     );
     let is_safe = context.phone().browser().is_lasting
-        || context.call(ShowMarketBackup::new()).await?.is_kept_up();
+        || context.call(ShowMarketBackup::new()).await?.is_healthy();
     Ok(html! { (shared_domain(context, &hosts)) @if !is_safe { (remark("phone-not-lasting")) } })
 }
 
@@ -69,13 +69,14 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
     let mut loans = context.given(None).await?;
     loans.retain(|loan| loan.state == GrantState::Active);
     let lapses = loans.iter().filter_map(|loan| {
-        let is_cut_short =
-            |at: &_| *at > time_text::now() && time(&loan.until).is_none_or(|end| *at < end);
-        time(&loan.lease_until).filter(is_cut_short)
+        let is_cut_short = |at: &_| {
+            *at > time_text::now() && timestamp_of(&loan.until).is_none_or(|end| *at < end)
+        };
+        timestamp_of(&loan.lease_until).filter(is_cut_short)
     });
     let has_none = context.call(ShowMarketBackup::new()).await?.state == MarketBackupState::Off;
     let is_unsent = |loan: &&GrantJson| {
-        Progress::of_loans([*loan]).is_some_and(|it| it.delivery == Delivery::Queued)
+        Progress::from_grants([*loan]).is_some_and(|it| it.delivery == Delivery::Queued)
     };
     let mut unsent = loans
         .iter()
@@ -93,7 +94,7 @@ pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
     });
 
     Ok(html! {
-        @if !unsent.is_empty() { div.note #undelivered { p { (locale().about_all("told-offline", &unsent)) } } }
+        @if !unsent.is_empty() { div.note #undelivered { p { (locale().say_about_peers("told-offline", &unsent)) } } }
         @if has_none && loans.iter().any(|loan| Some(loan.from.0) > context.phone().last_copy()) {
             div.note { (paragraph("phone-no-backup")) (second_action_to(market_backup::HERE, "phone-back-up")) }
         }

@@ -29,7 +29,7 @@ pub async fn unconfirmed(context: &PageContext) -> Result<Option<Zeroizing<Strin
 }
 
 fn path(screen: &str, context: &PageContext) -> Url {
-    Url::new(screen).with("then", &context.query.then())
+    Url::new(screen).with_param("then", &context.query.then())
 }
 
 async fn show(context: PageContext) -> PageResult {

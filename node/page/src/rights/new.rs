@@ -13,8 +13,8 @@ use crate::{
 /// The screen that begins a request for this right.
 pub fn request_path(who: &str, right: &str) -> Url {
     Url::new("/requests/new")
-        .with("who", who)
-        .with("right", right)
+        .with_param("who", who)
+        .with_param("right", right)
 }
 
 pub async fn choose_company(context: &PageContext) -> PageResult {
@@ -30,7 +30,7 @@ pub async fn choose_company(context: &PageContext) -> PageResult {
             }
             ul.ledger {
                 @for (handle, name) in context.paged(&companies) {
-                    li { (name_link(Url::new("/requests/new").with("who", handle), name)) }
+                    li { (name_link(Url::new("/requests/new").with_param("who", handle), name)) }
                 }
             }
             (context.pager(companies.len()))

@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use allod_api::{
     FieldJson, Lend, ListPeers, OptionalWord, ReadFields, ReadRightValues, RequestJson,
     RequestRight, RightTallyJson, RightWord, ShowRight, SystemPartJson, Text, Url, WriteLetter,
-    is_annex, lendable,
+    is_annex, retain_lendable,
 };
 use allod_client::ClientError;
 use allod_messages::{
+    fields::{self, ME, field_label, groups_of_fields, kind_label, split_path},
     rights::{correct_path, path},
-    things::{self, ME, field_label, kind_label, of_fields, parts},
 };
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, LENT_COPY},
@@ -94,13 +94,13 @@ pub fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Markup {
                         @let facts = |kind, count: u32| facts!(system, kind = bdi(&kind_label(&locale(), kind)), count);
                         li {
                             @if part.is_empty() { p { (msg!("rights-system-nothing", system)) } }
-                            @for (id, one) in part.done() {
+                            @for (id, one) in part.given_and_erased() {
                                 p { (msg!(id, ..facts(&one.kind, one.records))) }
                             }
                             @for one in &part.kept {
                                 @let until = locale().day(&one.until);
                                 @let ground = &one.ground;
-                                p { (msg!(one.message(), until, ground, ..facts(&one.kind, one.records))) }
+                                p { (msg!(one.message_id(), until, ground, ..facts(&one.kind, one.records))) }
                             }
                         }
                     }
@@ -128,8 +128,8 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
     // The values themselves say more than their count.
     lists.retain(|(heading, _)| values.is_empty() || *heading != "rights-list-given");
     Ok(html! {
-        @if let Some(id) = request.transfer_message() { p { (msg!(id, peer)) } }
-        @if let Some(id) = request.copies_message() { section.note { p { (msg!(id, peer)) } } }
+        @if let Some(id) = request.transfer_message_id() { p { (msg!(id, peer)) } }
+        @if let Some(id) = request.copies_message_id() { section.note { p { (msg!(id, peer)) } } }
         @if !values.is_empty() { (received(context, request, &values)) }
         @for (heading, list) in lists { (tallies(heading, list)) }
         @if let Some(at) = &outcome.kept_until { (bold_line(msg!("rights-kept-until", until = locale().day(at)))) }
@@ -140,7 +140,7 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
             section.part {
                 (subheading("page-answer-now"))
                 div.actions {
-                    @if !lendable(values).is_empty() {
+                    @if !retain_lendable(values).is_empty() {
                         (button_to(format!("/requests/{}/lend", request.request), "page-answer-lend"))
                     }
                     (second_button_to(request_path(peer, "erase"), "page-answer-erase"))
@@ -159,12 +159,12 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
 
 async fn values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, PageError> {
     let values = context.items(ReadRightValues::new(id)).await?;
-    things::use_their_labels(&values);
+    fields::use_company_labels(&values);
     Ok(values)
 }
 
 fn written(field: &FieldJson) -> String {
-    things::shortened(&things::value(&locale(), field))
+    fields::shortened(&fields::format_field(&locale(), field))
 }
 
 fn record_of(field: &FieldJson) -> &str {
@@ -173,7 +173,7 @@ fn record_of(field: &FieldJson) -> &str {
 
 /// The kind of the record with these fields.
 fn kind_of(fields: &[FieldJson]) -> &str {
-    parts(&fields[0].path).0
+    split_path(&fields[0].path).0
 }
 
 /// Renders the values that came with an answer.
@@ -195,11 +195,11 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
                 h2 { (msg!("page-answer-concluded", peer)) }
                 dl.record {
                     @for (one, why) in concluded {
-                        @let (kind, _, field) = parts(&one.path);
+                        @let (kind, _, field) = split_path(&one.path);
                         div {
                             dt { (bdi(&field_label(&locale(), kind, field))) }
                             dd.value { (marked(bdi(&written(one)))) }
-                            dd { (say("page-answer-criteria")) " " (quoted(&things::value(&locale(), why))) }
+                            dd { (say("page-answer-criteria")) " " (quoted(&fields::format_field(&locale(), why))) }
                         }
                     }
                 }
@@ -214,10 +214,10 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
                     @let record = record_of(&fields[0]);
                     @let original = by_path
                         .get(format!("{record}/copy_of").as_str())
-                        .map_or(kind, |of| parts(of.value.as_text()).0);
+                        .map_or(kind, |of| split_path(of.value.as_text()).0);
                     @let shown = fields.iter().filter(|one| {
                         !one.path.ends_with(CONCLUDED)
-                            && !["their_id", THEIR_LABELS, "copy_of", "lent_for"].contains(&parts(&one.path).2)
+                            && !["their_id", THEIR_LABELS, "copy_of", "lent_for"].contains(&split_path(&one.path).2)
                     });
                     li {
                         div.row {
@@ -226,9 +226,9 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
                                 a.end href=(correct_path(peer, record)) { (say("page-answer-wrong")) }
                             }
                         }
-                        @for one in shown.sorted_by_cached_key(|one| things::place(&one.path)) {
+                        @for one in shown.sorted_by_cached_key(|one| fields::schema_position(&one.path)) {
                             p {
-                                (bdi(&field_label(&locale(), original, parts(&one.path).2))) " "
+                                (bdi(&field_label(&locale(), original, split_path(&one.path).2))) " "
                                 mark.yours { (bdi(&written(one))) }
                             }
                         }
@@ -244,7 +244,7 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
 }
 
 fn column_of(field: &FieldJson) -> String {
-    let (kind, _, name) = parts(&field.path);
+    let (kind, _, name) = split_path(&field.path);
     format!("{kind}/*/{name}")
 }
 
@@ -258,7 +258,7 @@ fn tick(value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
 
 /// Renders the checkbox for a column, with its first values. A sensitive one is not ticked.
 fn tick_column(column: &str, fields: &[FieldJson]) -> Markup {
-    let (kind, _, name) = parts(column);
+    let (kind, _, name) = split_path(column);
     let more = (fields.len() > SAMPLES)
         .then(|| say_text(msg!("page-answer-more", count = fields.len() - SAMPLES)));
     let shown = fields
@@ -270,7 +270,7 @@ fn tick_column(column: &str, fields: &[FieldJson]) -> Markup {
     let is_delicate = fields
         .iter()
         .flat_map(|one| one.path.parse::<Selector>())
-        .any(|one| one.is_delicate());
+        .any(|one| one.is_sensitive());
     let label = format!(
         "{} ({})",
         field_label(&locale(), kind, name),
@@ -282,14 +282,14 @@ fn tick_column(column: &str, fields: &[FieldJson]) -> Markup {
 async fn choose_loan(context: PageContext, id: String) -> PageResult {
     let request = context.call(ShowRight::new(&id)).await?;
     let mut others = context.items(ListPeers::new()).await?;
-    let here = Url::new("/requests").part(&id);
+    let here = Url::new("/requests").segment(&id);
     others.retain(|peer| {
-        peer.kind.is(NodeKind::Vendor)
+        peer.kind.is(NodeKind::Company)
             && peer.state == PeerState::Paired
             && peer.peer != request.who
     });
     let columns = BTreeMap::from_iter(
-        lendable(values(&context, &id).await?)
+        retain_lendable(values(&context, &id).await?)
             .into_iter()
             .into_group_map_by(column_of),
     );
@@ -300,7 +300,7 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
         @if others.is_empty() {
             (link_line("/connect", "page-answer-lend-nobody"))
         } @else {
-            (context.form(here.clone().word("lend"), html! {
+            (context.form(here.clone().literal_segment("lend"), html! {
                 (choice_group("page-answer-lend-to", html! {
                     @for peer in &others {
                         (Choice::radio("peer", &peer.id, &peer.peer)
@@ -336,7 +336,7 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let all = lendable(values(&context, &id).await?);
+    let all = retain_lendable(values(&context, &id).await?);
     let ticked = sent.all("what");
     let peer = sent.one("peer");
     let paths = all
@@ -373,14 +373,14 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
     let who = sent.one("who");
     let record = sent.one_or("record", ME);
     let peer = context.peer(who).await?;
-    let mut fields = things::in_order(&context.items(ReadFields::new([record])).await?);
-    things::use_their_labels(&fields);
+    let mut fields = fields::in_schema_order(&context.items(ReadFields::new([record])).await?);
+    fields::use_company_labels(&fields);
     fields.retain(|field| {
         !["/their_id", THEIR_LABELS, CONCLUDED]
             .iter()
             .any(|end| field.path.ends_with(end))
     });
-    let all = of_fields(&locale(), &fields);
+    let all = groups_of_fields(&locale(), &fields);
 
     context.question(Tab::Companies, "right-rectify").show(html! {
         (back("/requests", "page-requests"))
@@ -423,7 +423,7 @@ async fn correct(context: PageContext, sent: FormData) -> PageResult {
         .paths(paths)
         .text(sent.one("text"));
     let answer = match context.try_call(&new).await {
-        Err(ClientError::Answered(error)) if error.id == "peer-too-old" => {
+        Err(ClientError::Rejected(error)) if error.id == "peer-too-old" => {
             context.say_next(say_about("letter-too-old", sent.one("who")));
             let letter = WriteLetter::new(new.who, new.right)
                 .paths(new.paths)

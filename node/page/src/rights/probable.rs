@@ -1,7 +1,7 @@
 //! The part of an answer's form in which a company decides about unlinked records.
 
 use allod_api::{GuessesJson, RightWord, UnlinkedJson};
-use allod_messages::record_text::{record_title, telling_values};
+use allod_messages::record_text::{distinguishing_values, record_title};
 use maud::{Markup, html};
 
 use crate::framework::{Choice, FormData, bdi, parts::*, record_path};
@@ -52,9 +52,9 @@ pub fn fieldset(right: RightWord, guesses: &GuessesJson, sent: &FormData) -> Mar
 fn record(id: &str, one: &UnlinkedJson, is_ticked: bool) -> Markup {
     let title = record_title(&locale(), &one.record, &one.fields);
     let label = html! {
-        b { (bdi(&title)) } " " span.hint.yours { (bdi(&telling_values(&locale(), &one.fields))) }
+        b { (bdi(&title)) } " " span.hint.yours { (bdi(&distinguishing_values(&locale(), &one.fields))) }
         @for evidence in &one.evidence {
-            @let [same, by] = evidence.messages();
+            @let [same, by] = evidence.message_ids();
             " " span.hint { (say(same)) " " span.late[evidence.own_word] { (say(by)) } }
         }
     };

@@ -9,8 +9,8 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_messages::{
+    fields::{self, kind_label},
     rights::{last_day, path},
-    things::{self, kind_label},
 };
 use maud::{Markup, Render, html};
 use serde_json::Value;
@@ -177,7 +177,12 @@ pub async fn one(
 ) -> PageResult {
     let is_open = request.next.is_some();
     let preview = preview(context, &request.request, typed).await?;
-    let value = |value: &Value| bdi(&things::shortened(&things::read(&locale(), value)));
+    let value = |value: &Value| {
+        bdi(&fields::shortened(&fields::format_untyped(
+            &locale(),
+            value,
+        )))
+    };
     context.screen(Tab::Requests, say_text(request.right.message("right"))).show(html! {
         (back(QUEUE, "page-queue"))
         div.top {
@@ -219,7 +224,7 @@ pub async fn one(
                 tbody {
                     @for one in &preview.corrections {
                         tr {
-                            th scope="row" { (bdi(&things::selector_label(&locale(), &one.path))) }
+                            th scope="row" { (bdi(&fields::selector_label(&locale(), &one.path))) }
                             td { (one.old.as_ref().map_or_else(|| say("rights-not-found"), value)) }
                             td { (value(&one.new)) }
                         }
@@ -380,7 +385,7 @@ async fn sign(
         Ok(answered) => Ok(Ok(
             answered.left_out.len() as u64 + answered.left_out_more.unwrap_or(0)
         )),
-        Err(ClientError::Answered(error)) => Ok(Err(context.reason(&error).render())),
+        Err(ClientError::Rejected(error)) => Ok(Err(context.reason(&error).render())),
         Err(error) => Err(context.trouble(&error)),
     }
 }

@@ -8,9 +8,11 @@ use allod_api::{
 };
 use allod_messages::{
     delivery::Progress,
-    things::{self, Thing, gather, of_fields, of_selectors},
+    fields::{self, FieldGroup, group_fields, groups_of_fields, groups_of_selectors},
 };
-use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
+use allod_protocol::step::command::{
+    GrantState, Mode, NodeKind, PeerState, PurgeState, UnconfirmedPurge,
+};
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -18,9 +20,9 @@ use crate::{
     asks::{needs, things as asked_things},
     framework::{
         FormData, Handover, Holding, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab,
-        back_to_company, bdi, company, company_path, company_places, concerns, covers, go,
+        as_strs, back_to_company, bdi, company, company_path, company_places, concerns, covers, go,
         happened, lent::is_running, mention_own, nothing_there, parts::*, search_form,
-        take_back_path, tally, texts, time,
+        take_back_path, tally, timestamp_of,
     },
     grants::values,
     peers::{untold, views},
@@ -39,7 +41,7 @@ pub fn routes() -> Routes {
 }
 
 fn count_things(holding: &Holding) -> usize {
-    of_selectors(&locale(), &holding.selectors).len()
+    groups_of_selectors(&locale(), &holding.selectors).len()
 }
 
 /// Renders a tally and a text such as "4 things until 3 March".
@@ -96,7 +98,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
             .get(name)?
             .grants
             .iter()
-            .filter_map(|grant| time(&grant.last_use))
+            .filter_map(|grant| timestamp_of(&grant.last_use))
             .max()
     };
     let elsewhere = crate::devices::loans_elsewhere(&context).await?;
@@ -191,7 +193,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
         .features()
         .company_sections(&context, &peer)
         .await?;
-    let is_company = peer.kind.is(NodeKind::Vendor);
+    let is_company = peer.kind.is(NodeKind::Company);
     let lent = Lent::to(&context, &name).await?;
     let events = happened::of_late(&context, Some(&name), 8).await?;
     let overview = context.overview().await?;
@@ -228,7 +230,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let present = context.given(Some(&name)).await?;
     let recipients = crate::recipients::reached(&context, &name, &present, &[]);
     let undelivered = if peer.state == PeerState::Paired {
-        Progress::of_loans(&present)
+        Progress::from_grants(&present)
     } else {
         None
     };
@@ -261,7 +263,10 @@ async fn one(context: PageContext, name: String) -> PageResult {
             (added.notes)
             @if let Some(note) = untold::note(&peer) { (note) }
             @if let Some(progress) = undelivered {
-                p #undelivered { (progress.with(&peer).of_change(&name)) " " (link_to(&here, "page-look-again")) }
+                p #undelivered {
+                    (progress.with_peer_state(&peer).change_message(&name)) " "
+                    (link_to(&here, "page-look-again"))
+                }
             }
             @if let Some(said) = unconfirmed(&name, given) { (remark(said)) }
             @if let Some(ended) = ended_early(&name, given, holding.as_ref()) { (remark(ended)) }
@@ -311,7 +316,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
             section.part data-still {
                 (subheading("page-company-told"))
                 (ledger(told.iter().take(LINES), |thing| html! {
-                    div.row { span { (bdi(&thing.label)) } span.end.yours { (bdi(&things::shortened(&thing.value))) } }
+                    div.row { span { (bdi(&thing.label)) } span.end.yours { (bdi(&fields::shortened(&thing.value))) } }
                 }))
             }
         }
@@ -322,7 +327,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
             section.part {
                 (subheading("page-happened-short"))
                 (happened::list(&events))
-                (link_line(Url::new("/happened").with("peer", &name), "page-happened-title"))
+                (link_line(Url::new("/happened").with_param("peer", &name), "page-happened-title"))
             }
         }
         (added.below_events)
@@ -351,9 +356,9 @@ fn ended_early(peer: &str, given: &[Arc<GrantJson>], holding: Option<&Holding>) 
 /// Says what the company knows to be taken back, while it has not confirmed that its copies are
 /// dropped.
 fn unconfirmed(peer: &str, given: &[Arc<GrantJson>]) -> Option<Markup> {
-    let heard = given
-        .iter()
-        .filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard));
+    let heard = given.iter().filter(|grant| {
+        grant.purge == PurgeState::Awaited && grant.unconfirmed.is(UnconfirmedPurge::Heard)
+    });
     let taken = heard.flat_map(|grant| {
         let ended: &[_] = if is_running(grant) {
             &[]
@@ -378,7 +383,7 @@ fn why(lent: &Lent, holding: &Holding) -> Markup {
     let purposes = lent
         .grants
         .iter()
-        .map(|grant| things::purpose(&locale(), &grant.purpose));
+        .map(|grant| fields::purpose(&locale(), &grant.purpose));
     let purposes = all_of(purposes.unique_by(|purpose| purpose.0.clone()));
     say(msg!(
         "page-company-why",
@@ -389,11 +394,11 @@ fn why(lent: &Lent, holding: &Holding) -> Markup {
 
 /// Gathers the values, but never joins the current part of an address with a part that was lent
 /// once.
-fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thing> {
+fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<FieldGroup> {
     let following = lent.following();
     let mut groups = BTreeMap::<_, Vec<_>>::new();
     for (selector, value) in values {
-        let is_fixed = things::is_of_address(selector) && following.holders(selector).is_empty();
+        let is_fixed = fields::is_of_address(selector) && following.holders(selector).is_empty();
         let loans = lent
             .grants
             .iter()
@@ -410,16 +415,16 @@ fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thin
 
     let of_group = |(lent_at, fields): (Option<_>, _)| {
         let label = lent_at.map(|_| say_text("page-address-as-lent"));
-        let named = move |thing: Thing| match label.clone() {
-            Some(label) if thing.selectors.len() > 1 => Thing { label, ..thing },
+        let named = move |thing: FieldGroup| match label.clone() {
+            Some(label) if thing.selectors.len() > 1 => FieldGroup { label, ..thing },
             _ => thing,
         };
-        gather(&locale(), fields).into_iter().map(named)
+        group_fields(&locale(), fields).into_iter().map(named)
     };
     groups.into_iter().flat_map(of_group).collect()
 }
 
-fn values_list(peer: &str, things: &[Thing], totals: &UseTotalsJson) -> Markup {
+fn values_list(peer: &str, things: &[FieldGroup], totals: &UseTotalsJson) -> Markup {
     let now = Time(allod_formats::time_text::now()).to_string();
     let is_current = totals
         .months
@@ -477,7 +482,7 @@ fn uses(peer: &str, totals: &UseTotalsJson) -> Markup {
     html! {
         section.part #used {
             h2 { (msg!("page-used-title", count = times, month = month_name(newest))) }
-            @if let Some(usual) = totals.exceeded() {
+            @if let Some(usual) = totals.exceeded_usual_count() {
                 p { (msg!("page-used-unusual", count = usual)) }
             }
             @if shown.len() > 1 {
@@ -514,7 +519,7 @@ fn uses(peer: &str, totals: &UseTotalsJson) -> Markup {
                         tbody {
                             @for tally in &totals.tallies {
                                 tr {
-                                    th scope="row" { (things::selector_label(&locale(), &tally.path)) }
+                                    th scope="row" { (fields::selector_label(&locale(), &tally.path)) }
                                     td {
                                         (say_text(format!("purpose-{}", tally.purpose)))
                                         @if let Some(reason) = &tally.reason { " " (quoted(reason)) }
@@ -535,13 +540,13 @@ async fn told_us(
     context: &PageContext,
     peer: &str,
     held: &[GrantJson],
-) -> Result<Vec<Thing>, PageError> {
+) -> Result<Vec<FieldGroup>, PageError> {
     let active = held.iter().filter(|grant| {
         grant.state == GrantState::Active
             && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Once))
     });
     let records = active
-        .flat_map(|grant| texts(&grant.selectors))
+        .flat_map(|grant| as_strs(&grant.selectors))
         .filter(|selector| !selector.contains("/*/"));
     let paths = records.take(50).collect_vec();
     let mut told = Vec::new();
@@ -551,7 +556,7 @@ async fn told_us(
         let fields = context
             .items_if_any(ReadFields::new([path]).from(peer))
             .await?;
-        told.extend(of_fields(&locale(), &fields));
+        told.extend(groups_of_fields(&locale(), &fields));
     }
     Ok(told)
 }

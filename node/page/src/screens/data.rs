@@ -5,10 +5,10 @@ use allod_api::{
     YEARLY_KWH,
 };
 use allod_messages::{
+    fields::{self, ME, field_label, groups_of_fields, kind_label, split_path},
     insights::figures::day_title,
     letter_format::long_date,
     record_text::text_in,
-    things::{self, ME, field_label, kind_label, of_fields, parts},
 };
 use allod_protocol::{model::value::Type, record::labels::THEIR_LABELS};
 use futures::future::try_join_all;
@@ -18,8 +18,8 @@ use maud::{Markup, Render, html};
 use crate::{
     framework::{
         Field, FormData, Handover, LINES, Lent, PageContext, PageError, PageResult, Routes,
-        Section, Select, Tab, bdi, beside, company, covers, go, indexed, marked, own_details,
-        parts::*, record_path, take_back_path, tally, time,
+        Section, Select, Tab, bdi, company, covers, go, indexed, marked, own_details, parts::*,
+        record_path, record_summary, take_back_path, tally, timestamp_of,
     },
     screens::holders::{Holders, holders_among},
 };
@@ -75,7 +75,7 @@ pub fn routes() -> Routes {
 pub fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
     OWN_SCREENS
         .into_iter()
-        .find(|(kind, ..)| *kind == parts(path).0)
+        .find(|(kind, ..)| *kind == split_path(path).0)
         .map(|(_, screen, name)| (screen, name))
 }
 
@@ -109,11 +109,11 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
             li {
                 div.row {
                     h2.name { (link_to(record_path(ME), "page-about-me")) }
-                    (who_has_some(lent.having(things::is_mine).len() + holders))
+                    (who_has_some(lent.having(fields::is_own_detail).len() + holders))
                 }
                 p.yours {
                     @if mine.is_empty() { (soft("page-value-none")) }
-                    @for (place, thing) in of_fields(&locale(), &mine).iter().take(4).enumerate() {
+                    @for (place, thing) in groups_of_fields(&locale(), &mine).iter().take(4).enumerate() {
                         @if place > 0 { ", " }
                         @if thing.selectors.iter().any(is_marked) { (marked(&thing.value)) } @else { (thing.value) }
                     }
@@ -128,7 +128,12 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
                     li {
                         div.row {
                             h2.name { a href={ "/data/" (name) } { (kind_label(&locale(), name)) } }
-                            (who_has_some(lent.having(|path| parts(path).0 == name && !things::is_mine(path)).len()))
+                            (who_has_some(
+                                lent.having(|path| {
+                                    split_path(path).0 == name && !fields::is_own_detail(path)
+                                })
+                                .len()
+                            ))
                         }
                         @let counted = format!("page-records-{name}");
                         @let id = if locale().has(&counted) { &counted } else { "page-records" };
@@ -202,14 +207,16 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
 /// A record's name in the list of its kind, and what stands beside it.
 fn row_of(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, String) {
     let value = |name: &str| {
-        let (of_type, value) = things::named(fields, name);
-        things::written(&locale(), &format!("{record}/{name}"), of_type, value)
+        let (of_type, value) = fields::type_and_value(fields, name);
+        fields::format_value(&locale(), &format!("{record}/{name}"), of_type, value)
     };
-    match day_title(&locale(), parts(record).0, |name| text_in(fields, name)) {
-        Some(title) => (title, things::shortened(&value("source"))),
+    match day_title(&locale(), split_path(record).0, |name| {
+        text_in(fields, name)
+    }) {
+        Some(title) => (title, fields::shortened(&value("source"))),
         None => {
             let name = name_of(record, value);
-            let more = beside(&locale(), fields);
+            let more = record_summary(&locale(), fields);
             let date = value("date");
             let is_dated = ["from", "date"]
                 .into_iter()
@@ -254,7 +261,7 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
         return kind_label(&locale(), "consumption");
     }
 
-    let (kind, id, _) = parts(record);
+    let (kind, id, _) = split_path(record);
     let first = |names: &[&str]| {
         names
             .iter()
@@ -267,7 +274,7 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
     let name = first(&NAMES)
         .or(Some(person).filter(|name| !name.is_empty()))
         .or_else(|| first(&LESSER));
-    let is_readable = !things::is_generated(id) && kind != "consumption";
+    let is_readable = !fields::is_generated(id) && kind != "consumption";
 
     let name = name.or_else(|| {
         if is_readable {
@@ -276,7 +283,7 @@ fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
             first(&LAST)
         }
     });
-    things::shortened(&name.unwrap_or_else(|| kind_label(&locale(), kind)))
+    fields::shortened(&name.unwrap_or_else(|| kind_label(&locale(), kind)))
 }
 
 async fn record(context: PageContext, path: String) -> PageResult {
@@ -284,16 +291,18 @@ async fn record(context: PageContext, path: String) -> PageResult {
         return Ok(go(screen));
     }
 
-    let kind = parts(&path).0;
+    let kind = split_path(&path).0;
     let fields = if path == ME {
         own_details(&context).await?
     } else {
-        things::in_order(&context.items(ReadFields::new([&path])).await?)
+        fields::in_schema_order(&context.items(ReadFields::new([&path])).await?)
     };
-    things::use_their_labels(&fields);
+    fields::use_company_labels(&fields);
     let lacks_birthday = path == ME
         && !context.is_company()
-        && fields.iter().all(|one| parts(&one.path).2 != "birthday");
+        && fields
+            .iter()
+            .all(|one| split_path(&one.path).2 != "birthday");
     let lent = Lent::all(&context).await?;
     let following = lent.following();
     let others = if path == ME {
@@ -360,7 +369,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
                     label for="what" { (say("page-add-what")) }
                     input #what name="what" list="known" required;
                     datalist #known {
-                        @for field in things::schema(kind).iter().flat_map(|schema| &schema.fields) {
+                        @for field in fields::find_schema(kind).iter().flat_map(|schema| &schema.fields) {
                             option value=(field_label(&locale(), kind, field.name.as_str())) {}
                         }
                     }
@@ -376,7 +385,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
             }))
         }
         @if path != ME && !fields.is_empty() {
-            (link_line(Url::new("/remove").with("path", &path), "page-remove-record"))
+            (link_line(Url::new("/remove").with_param("path", &path), "page-remove-record"))
         }
     })
 }
@@ -386,14 +395,18 @@ pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
         return say_text("page-about-me");
     }
 
-    let field = |name: &str| fields.iter().rfind(|field| parts(&field.path).2 == name);
-    day_title(&locale(), parts(record).0, |name| {
+    let field = |name: &str| {
+        fields
+            .iter()
+            .rfind(|field| split_path(&field.path).2 == name)
+    };
+    day_title(&locale(), split_path(record).0, |name| {
         field(name).map(stored).unwrap_or_default()
     })
     .unwrap_or_else(|| {
         name_of(record, |name| {
             field(name)
-                .map(|field| things::value(&locale(), field))
+                .map(|field| fields::format_field(&locale(), field))
                 .unwrap_or_default()
         })
     })
@@ -402,7 +415,7 @@ pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
 /// Whether a field holds ids or codes, which only programs read.
 fn is_technical(path: &str) -> bool {
     matches!(
-        parts(path),
+        split_path(path),
         (_, _, "their_id" | "source_id" | "uid" | THEIR_LABELS)
             | (
                 "document" | "waiting_document" | "answer_file",
@@ -421,7 +434,7 @@ fn editable(field: &FieldJson) -> String {
     let locale = locale();
     let is_word =
         |item: &serde_json::Value| item.as_str().is_some_and(|text| !text.contains([',', '[']));
-    let is_of_words = things::type_at(&field.path) == Some(Type::List)
+    let is_of_words = fields::type_at(&field.path) == Some(Type::List)
         && field
             .value
             .as_array()
@@ -431,14 +444,14 @@ fn editable(field: &FieldJson) -> String {
             .into_iter()
             .any(|of| field.r#type == of)
     {
-        return things::value(&locale, field);
+        return fields::format_field(&locale, field);
     }
 
     if field.r#type == Type::Instant
-        && let Some(at) = time(&field.value)
+        && let Some(at) = timestamp_of(&field.value)
         && let Some(day) = locale.local_date(at)
     {
-        return format!("{}, {}", long_date(day, lang()), locale.clock(at));
+        return format!("{}, {}", long_date(day, lang()), locale.time_of_day(at));
     }
     stored(field)
 }
@@ -484,9 +497,9 @@ fn one_field(
     versions: &[FieldJson],
 ) -> Markup {
     let path = &field.path;
-    let (kind, _, name) = parts(path);
+    let (kind, _, name) = split_path(path);
     let label = field_label(&locale(), kind, name);
-    let value = things::value(&locale(), field);
+    let value = fields::format_field(&locale(), field);
     let holders = lent.holders(path);
     let told = Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer));
     let group = format!("field{place}");
@@ -495,7 +508,7 @@ fn one_field(
     let written = editable(field);
     let count = holders.len() + sure;
     let recipients = lent.recipients(|selector| covers(selector, path));
-    let all_holders = Url::new("/companies").with("has", path);
+    let all_holders = Url::new("/companies").with_param("has", path);
 
     let having = html! {
         details name=(group) {
@@ -549,7 +562,7 @@ fn one_field(
                                 label for=(input) {
                                     (label)
                                     @if !told.is_empty() {
-                                        " " span.hint { (locale().about_all("page-change-goes", &told)) }
+                                        " " span.hint { (locale().say_about_peers("page-change-goes", &told)) }
                                     }
                                 }
                                 @if is_long {
@@ -558,7 +571,7 @@ fn one_field(
                                     input type="text" id=(input) name="value" value=(written);
                                 }
                             }
-                            (submit_or("page-save", Url::new("/remove").with("path", path), "page-remove"))
+                            (submit_or("page-save", Url::new("/remove").with_param("path", path), "page-remove"))
                         }))
                     }
                 }
@@ -571,7 +584,7 @@ fn one_field(
                                 li {
                                     time { (locale().when(&version.at)) }
                                     p {
-                                        span.yours { (things::value(&locale(), version)) }
+                                        span.yours { (fields::format_field(&locale(), version)) }
                                         br;
                                         span.small.soft { (source(version)) }
                                     }

@@ -2,7 +2,7 @@
 
 use allod_api::{ReadFields, RemovePath, WrittenJson};
 use allod_messages::delivery::{GROUPED, Progress};
-use allod_messages::things::{self, ME, field_label, parts};
+use allod_messages::fields::{self, ME, field_label, split_path};
 use allod_protocol::model::value::Type;
 use maud::{Markup, Render, html};
 
@@ -34,7 +34,7 @@ fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
         let told = answer
             .told
             .iter()
-            .filter(|told| Progress::of_reply(told).id() == id);
+            .filter(|told| Progress::from_reply(told).change_id() == id);
         let peers = Vec::from_iter(told.map(|told| told.peer.as_str()));
         html! { @if !peers.is_empty() { " " (about_peers(shown, &peers)) } }
     };
@@ -42,11 +42,11 @@ fn saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
     let withheld = answer
         .told
         .iter()
-        .filter(|told| !GROUPED.contains(&Progress::of_reply(told).id()));
+        .filter(|told| !GROUPED.contains(&Progress::from_reply(told).change_id()));
     html! {
         (succeeded("page-saved"))
         @for id in GROUPED { (sentence(id, if id == "told-delivered" { "page-saved-have" } else { id })) }
-        @for told in withheld.take(WITHHELD_SHOWN) { " " (Progress::of_reply(told).of_change(&told.peer)) }
+        @for told in withheld.take(WITHHELD_SHOWN) { " " (Progress::from_reply(told).change_message(&told.peer)) }
         (dates_read(fields))
     }
 }
@@ -66,7 +66,7 @@ async fn set(context: PageContext, sent: FormData) -> PageResult {
         None => (
             format!(
                 "{record}/{}",
-                field_named(parts(record).0, sent.one("what"))
+                field_named(split_path(record).0, sent.one("what"))
             ),
             sent.one("is"),
         ),
@@ -90,8 +90,8 @@ async fn set_again(context: PageContext, sent: FormData) -> PageResult {
 /// Returns the schema's field with this label, or else a field name made from the words.
 fn field_named(kind: &str, words: &str) -> String {
     let wanted = words.to_lowercase();
-    let plain = allod_formats::import::field_name(words);
-    let known = things::schema(kind).and_then(|schema| {
+    let plain = allod_formats::import::derive_field_name(words);
+    let known = fields::find_schema(kind).and_then(|schema| {
         let is_it = |name: &str| field_label(&locale(), kind, name).to_lowercase() == wanted;
         let labelled = schema
             .fields
@@ -115,7 +115,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
         return Ok(go("/data"));
     };
 
-    let schema = things::schema(kind);
+    let schema = fields::find_schema(kind);
     let fields = asked.iter().filter_map(|name| {
         schema?
             .fields
@@ -160,7 +160,7 @@ async fn added(context: PageContext, sent: FormData) -> PageResult {
 
 /// An unused record id, made from this text.
 async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String, PageError> {
-    let base = allod_formats::import::record_name(like);
+    let base = allod_formats::import::derive_record_id(like);
     for number in 1..1_000 {
         let id = if number == 1 {
             base.clone()
@@ -186,7 +186,7 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
     };
 
     let lent = Lent::all(&context).await?;
-    let (kind, id, name) = parts(path);
+    let (kind, id, name) = split_path(path);
     let what = if name.is_empty() {
         title_of(path, &context.items(ReadFields::new([path])).await?)
     } else {
@@ -219,7 +219,7 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let path = sent.one("path");
     context.call(RemovePath::new(path)).await?;
     context.say_next(succeeded("page-removed"));
-    let (kind, id, name) = parts(path);
+    let (kind, id, name) = split_path(path);
     let is_gone = context
         .try_call(ReadFields::new([&format!("{kind}/{id}")]))
         .await

@@ -1,9 +1,9 @@
 //! Counts the companies that hold one of the person's details without a loan.
 
-use allod_api::{CompanyJson, FieldJson, KnownBy, Text, things::answers};
+use allod_api::{CompanyJson, FieldJson, KnownBy, Text, data_categories::matches_query};
 use allod_formats::time_text::parse_rfc3339;
 
-use crate::framework::time;
+use crate::framework::timestamp_of;
 
 /// How many companies have a value, may have it, or are known only from before it changed.
 #[derive(Clone, Copy, Default)]
@@ -17,7 +17,7 @@ pub struct Holders {
 pub fn holders_among(list: &[CompanyJson], field: &FieldJson) -> Holders {
     let mut count = Holders::default();
     let changed = if field.version > 1 {
-        time(&field.at)
+        timestamp_of(&field.at)
     } else {
         None
     };
@@ -25,7 +25,7 @@ pub fn holders_among(list: &[CompanyJson], field: &FieldJson) -> Holders {
         let Some(hold) = one
             .holds
             .iter()
-            .find(|hold| answers(&hold.what, &field.path))
+            .find(|hold| matches_query(&hold.what, &field.path))
         else {
             continue;
         };

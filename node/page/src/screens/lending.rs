@@ -6,8 +6,8 @@
 use allod_api::{Lend, PeerJson, RequestJson, ShowDealings, ShowLoanTerms, TermsState, Url};
 use allod_messages::delivery::Progress;
 use allod_messages::{
+    fields::{FieldGroup, ME, groups_of_fields, purpose, selectors_of, shortened},
     rights,
-    things::{ME, Thing, of_fields, purpose, selectors_of, shortened},
 };
 use allod_protocol::step::command::{GrantState, Mode};
 use maud::{Markup, html};
@@ -17,8 +17,8 @@ use crate::{
     domain::{checked, identity},
     framework::{
         Choice, FormData, PageContext, PageError, PageResult, Routes, Section, Tab,
-        ask_form::PURPOSES, back_to_company, bdi, company_path, late, marked, mention_own,
-        own_details, parts::*, record_path,
+        ask_form::PURPOSES, back_to_company, bdi, company_path, marked, mention_own, own_details,
+        parts::*, record_path, warning_span,
     },
     rights::new::request_path,
     terms,
@@ -34,8 +34,8 @@ pub fn routes() -> Routes {
 /// The screen that lends to the company with this id.
 pub fn path(id: &str) -> String {
     Url::new("/companies")
-        .part(id)
-        .word("lend")
+        .segment(id)
+        .literal_segment("lend")
         .as_str()
         .to_owned()
 }
@@ -61,7 +61,7 @@ pub async fn requests(
                 (second_button_to(rights::correct_path(&peer.peer, ME), "page-lend-correct"))
                 (second_button_to(request_path(&peer.id, "erase"), "page-lend-erase"))
             }
-            (link_line(Url::new("/requests/new").with("who", &peer.id), "page-register-other"))
+            (link_line(Url::new("/requests/new").with_param("who", &peer.id), "page-register-other"))
         }
     })
 }
@@ -95,7 +95,7 @@ async fn offered(
     context: &PageContext,
     peer: &PeerJson,
     purpose: &str,
-) -> Result<(Vec<Thing>, Vec<Thing>), PageError> {
+) -> Result<(Vec<FieldGroup>, Vec<FieldGroup>), PageError> {
     let mut loans = context.given(Some(&peer.id)).await?;
     loans.retain(|loan| {
         loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose
@@ -106,7 +106,10 @@ async fn offered(
             .iter()
             .any(|loan| loan.selectors.contains(&field.path))
     });
-    Ok((of_fields(&locale(), new), of_fields(&locale(), lent)))
+    Ok((
+        groups_of_fields(&locale(), new),
+        groups_of_fields(&locale(), lent),
+    ))
 }
 
 /// `ticked` comes only from the person's own form, so that no link can tick anything.
@@ -160,10 +163,10 @@ async fn form(
     })
 }
 
-fn item(place: usize, thing: &Thing, ticked: &[&str]) -> Markup {
+fn item(place: usize, thing: &FieldGroup, ticked: &[&str]) -> Markup {
     let id = format!("thing{place}");
     let value = thing.selectors.join(" ");
-    let unticked = html! { (say("page-ask-stays")) @if thing.is_delicate() { " " (say("page-ask-delicate")) } };
+    let unticked = html! { (say("page-ask-stays")) @if thing.is_sensitive() { " " (say("page-ask-delicate")) } };
     let choice = Choice::checkbox("lend", &id, &value).checked(ticked.contains(&value.as_str()));
     choice.thing(
         bdi(&thing.label),
@@ -227,14 +230,14 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
             .until(until)
             .mode(mode);
         match context.try_call(loan.terms(sent.some("terms"))).await {
-            Err(error) => late(context.refusal(&error)?),
+            Err(error) => warning_span(context.refusal(&error)?),
             Ok(lent) => {
                 let things = mention_own(&lent.selectors);
                 let said = html! {
                     (succeeded(msg!("page-lend-done", peer = &peer.peer, things)))
                     // A person's next screen shows the status as it is then.
                     @if let Some(told) = lent.told.first() {
-                        @if context.is_company() { " " (Progress::of_reply(told).of_change(&peer.peer)) }
+                        @if context.is_company() { " " (Progress::from_reply(told).change_message(&peer.peer)) }
                     }
                 };
                 return Ok(context.tell(company_path(&peer.peer), said));

@@ -6,7 +6,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_formats::{
-    export::{Document, ExportFormat},
+    export::{ExportFormat, ExportWriter},
     time_text,
 };
 use allod_messages::{Facts, Lang};
@@ -23,7 +23,7 @@ use serde_json::json;
 use crate::{
     framework::{
         Field, FormData, Handover, PageContext, PageResult, Routes, Section, Tab, chosen,
-        context::Sleeper, document::bare, go, late, parts::*, time,
+        context::Sleeper, document::bare, go, parts::*, timestamp_of, warning_span,
     },
     market_backup,
     recovery::words_field,
@@ -48,11 +48,11 @@ async fn settings(context: PageContext) -> PageResult {
         .await?;
     let (copied, automatic_backups) = context.page.features().backups(&context).await?;
     let kept = context.call(ShowMarketBackup::new()).await?;
-    let copied = copied.max(time(&kept.last));
+    let copied = copied.max(timestamp_of(&kept.last));
     let days =
         copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
     let is_old =
-        !kept.is_kept_up() && days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
+        !kept.is_healthy() && days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
     let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
     let is_out_of_reach = context.is_company() && status.reach == NodeReach::None;
     let (online, paired) = status
@@ -62,7 +62,7 @@ async fn settings(context: PageContext) -> PageResult {
         .last_problem
         // A problem with a peer is shown under Companies instead.
         .filter(|problem| problem.peer.is_none())
-        .and_then(|problem| locale().terminal(&problem.id));
+        .and_then(|problem| locale().terminal_line(&problem.id));
 
     let reach = match status.outside.and_then(|outside| outside.reached) {
         _ if !context.is_company() => say(msg!("page-settings-online", online, count = paired)),
@@ -225,7 +225,7 @@ async fn words_form(context: &PageContext) -> Markup {
         .is_err()
     {
         return link_line(
-            Url::new("/words").with("then", "/settings"),
+            Url::new("/words").with_param("then", "/settings"),
             "phone-words-show",
         );
     }
@@ -243,7 +243,7 @@ async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
     if !context.is_phone() {
         let new = sent
             .new_passphrase()
-            .map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
+            .map_err(|wrong| context.tell("/settings", warning_span(say(wrong))))?;
         request = request.next(Secret::new(new));
         done = if context.page.host().is_protected() {
             "page-passphrase-changed"
@@ -254,8 +254,8 @@ async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
 
     match context.try_call(request).await {
         Ok(_) => Ok(context.done("/settings", done)),
-        Err(ClientError::Answered(error)) => {
-            Ok(context.tell("/settings", late(context.reason(&error))))
+        Err(ClientError::Rejected(error)) => {
+            Ok(context.tell("/settings", warning_span(context.reason(&error))))
         }
         Err(error) => Err(context.trouble(&error)),
     }
@@ -268,7 +268,7 @@ async fn words(context: PageContext, sent: FormData) -> PageResult {
         .await
     {
         Ok(_) => Ok(context.done("/settings", "page-words-right")),
-        Err(ClientError::Answered(_)) => {
+        Err(ClientError::Rejected(_)) => {
             Ok(context.tell("/settings", failed("page-locked-wrong-words")))
         }
         Err(error) => Err(context.trouble(&error)),
@@ -292,7 +292,7 @@ async fn check(context: PageContext) -> PageResult {
     let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()));
     let said = |check: &CheckJson| {
         locale()
-            .terminal(msg!(check.id, ..Facts::of_map(&check.facts)))
+            .terminal_line(msg!(check.id, ..Facts::from_map(&check.facts)))
             .unwrap_or_else(|| check.detail.clone())
     };
     let title = match bad {
@@ -366,7 +366,7 @@ async fn everything(context: PageContext, wanted: FormData) -> PageResult {
     let ExportPageJson { exported, mut page } = context.call(request()).await?;
     let broken = |_| context.trouble(&ClientError::Broken(String::new()));
     let mut document =
-        Document::begin(Vec::new(), format, &exported.to_string()).map_err(broken)?;
+        ExportWriter::begin(Vec::new(), format, &exported.to_string()).map_err(broken)?;
 
     loop {
         for record in &page.items {
@@ -376,8 +376,8 @@ async fn everything(context: PageContext, wanted: FormData) -> PageResult {
         page = context.call(request().after(next)).await?.page;
     }
 
-    let (written, _) = document.end().map_err(broken)?;
-    let (extension, media_type) = format.file();
+    let (written, _) = document.finish().map_err(broken)?;
+    let (extension, media_type) = format.extension_and_media_type();
     Ok(attached(extension, media_type, written.into()))
 }
 
@@ -403,7 +403,7 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
         (false, true) => ("agent-door", "agent-door-why"),
         (false, false) => ("page-closed-title", "page-closed-lead"),
     };
-    let action = context.to(Url::new("/open").with("then", &context.query.then()));
+    let action = context.to(Url::new("/open").with_param("then", &context.query.then()));
     let by_words = !words.is_empty();
     let wrong_pass = if by_words { None } else { wrong };
     let wrong_words = if by_words { wrong } else { None };
@@ -453,7 +453,7 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
 
     match context.try_call(unlock).await {
         Ok(_) => context.wake(),
-        Err(ClientError::Answered(error))
+        Err(ClientError::Rejected(error))
             if matches!(
                 error.code.known(),
                 Some(Code::Locked | Code::Invalid | Code::Usage)

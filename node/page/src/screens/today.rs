@@ -1,7 +1,7 @@
 //! The Today screen, which shows what needs the person, what happened, and who holds what.
 
 use allod_api::{ShowStatus, Text};
-use allod_messages::things::ME;
+use allod_messages::fields::ME;
 use axum::routing;
 use futures::future::join_all;
 use maud::{Markup, html};
@@ -66,7 +66,11 @@ async fn today(context: PageContext) -> PageResult {
     };
     let notes = context.section(Section::BelowNews).await?;
     let is_moving = agenda.open.iter().any(|item| item.link == "/move");
-    let moving = html! { @if has_address && !is_moving && !context.is_phone() { p.small.soft { (say("page-moving")) } } };
+    let moving = html! {
+        @if has_address && !is_moving && !context.is_phone() {
+            p.small.soft { (say("page-moving")) }
+        }
+    };
 
     if is_alone && doubts.0.is_empty() && agenda.is_empty() && is_complete {
         let ways = html! { (ways) (notes) (moving) };

@@ -350,14 +350,15 @@ async fn while_leased(page: &Page, request: Request, next: Next) -> Response {
         .auth()
         .lease
         .get()
-        .filter(|lease| lease.is_of_shard() && is_personal);
+        .filter(|lease| lease.is_on_shard() && is_personal);
     let Some(lease) = lease else {
         return until_guarded(page, request, next).await;
     };
 
     let method = request.method().clone();
     let answer =
-        allod_client::lease::under(lease, &method, until_guarded(page, request, next)).await;
+        allod_client::lease::run_under_lease(lease, &method, until_guarded(page, request, next))
+            .await;
     answer.unwrap_or_else(|failure| not_serving(&failure, &method))
 }
 
@@ -375,7 +376,7 @@ async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
 
     tokio::select! {
         biased;
-        () = gate.closed() => Redirect::to("/open").into_response(),
+        () = gate.wait_until_closed() => Redirect::to("/open").into_response(),
         response = next.run(request) => response,
     }
 }
@@ -411,7 +412,7 @@ pub(super) fn not_serving(failure: &Failure, method: &Method) -> Response {
         "node-database-awaited" => "page-database-awaited",
         _ => "page-shard-left",
     };
-    let next = if allod_client::lease::is_of_lease(failure) {
+    let next = if allod_client::lease::is_lease_refusal(failure) {
         "page-trouble-safe"
     } else {
         "page-trouble-unsure"

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use allod_client::first_visit::{is_own, socket};
+use allod_client::first_visit::{is_same_user, socket_name};
 use allod_home::{Initialised, init::Unfinished};
 use allod_platform::local_socket::Listener;
 use tokio::{io::AsyncWriteExt, sync::oneshot};
@@ -61,12 +61,12 @@ impl FirstVisit {
     /// Serves new links while the visit lasts, so that a person who closed the browser can
     /// continue.
     pub fn hand_out_links(page: Page) -> tokio::task::JoinHandle<()> {
-        let listener = Listener::bind_named(&socket(page.home()));
+        let listener = Listener::bind_named(&socket_name(page.home()));
         tokio::spawn(async move {
             while let Ok(listener) = &listener
                 && let Ok(mut stream) = listener.accept().await
             {
-                if is_own(&stream)
+                if is_same_user(&stream)
                     && let Ok(link) = page.link().await
                 {
                     let _ = stream.write_all(link.as_bytes()).await;

@@ -23,7 +23,7 @@ use maud::Markup;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
 use crate::framework::{
-    Item, NEAR, Page, Rank, Reader, agenda::Agenda, company_path, parts::*, time,
+    Item, NEAR, Page, Rank, Reader, agenda::Agenda, company_path, parts::*, timestamp_of,
 };
 
 /// A company that asks again within this time gets no second notification.
@@ -66,7 +66,7 @@ impl Page {
                 if shown.is_some_and(|shown| shown.is_clicked())
                     && let Ok(link) = runtime.block_on(page.link())
                 {
-                    let _ = desktop::browse(Url::new(&link).with("then", &screen).as_str());
+                    let _ = desktop::browse(Url::new(&link).with_param("then", &screen).as_str());
                 }
                 drop(seat);
             });
@@ -227,7 +227,7 @@ async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
     let active = grants
         .iter()
         .filter(|grant| grant.state == GrantState::Active);
-    let ends = active.filter_map(|grant| Some((time(&grant.until)?, &grant.peer)));
+    let ends = active.filter_map(|grant| Some((timestamp_of(&grant.until)?, &grant.peer)));
     Ok(ends
         .filter(|(end, _)| (now..now.after(NEAR)).contains(end))
         .min()

@@ -196,8 +196,8 @@ async fn by_role(
             AuditAttempt::new(format!("{} {}", request.method(), route.as_str())).refused(true);
         let client = page
             .client()
-            .afresh()
-            .acting_for(Some(employee.login.clone()));
+            .with_fresh_scope()
+            .with_login(Some(employee.login.clone()));
         // The answer is the same if the attempt can't be recorded.
         let _ = client.call(attempt).await;
     }
@@ -206,7 +206,7 @@ async fn by_role(
 
 async fn guard(State(door): State<Arc<Door>>, request: Request, next: Next) -> Response {
     let method = request.method().clone();
-    let lease = door.page.auth().lease.get().filter(|it| it.is_of_shard());
+    let lease = door.page.auth().lease.get().filter(|it| it.is_on_shard());
     let answer = door.page.locale().scope(async {
         if method.is_safe() && roles::PUBLIC.contains(&request.uri().path()) {
             return next.run(request).await;
@@ -214,7 +214,8 @@ async fn guard(State(door): State<Arc<Door>>, request: Request, next: Next) -> R
         let Some(lease) = lease else {
             return door.answer(request, next).await;
         };
-        let answer = allod_client::lease::under(lease, &method, door.answer(request, next)).await;
+        let answer =
+            allod_client::lease::run_under_lease(lease, &method, door.answer(request, next)).await;
         answer.unwrap_or_else(|failure| not_serving(&failure, &method))
     });
     let mut response = with_policy(answer.await);
@@ -381,8 +382,8 @@ fn report(request: &Extensions, stage: Stage) {
 /// Fails unless the login still works. The engine checks that before any command of an employee.
 async fn confirm(page: &Page, employee: &Employee) -> Result<(), ClientError> {
     page.client()
-        .afresh()
-        .acting_for(Some(employee.login.clone()))
+        .with_fresh_scope()
+        .with_login(Some(employee.login.clone()))
         .call(ListStaff::new())
         .await
         .map(drop)
@@ -405,10 +406,10 @@ fn is_from_our_page(headers: &HeaderMap) -> bool {
 /// reason.
 fn refused(then: &str, error: &ClientError, wrong: &'static str) -> Response {
     match error {
-        ClientError::Answered(error) if error.code == Code::Unauthorized => {
+        ClientError::Rejected(error) if error.code == Code::Unauthorized => {
             form(StatusCode::FORBIDDEN, then, Some(wrong))
         }
-        ClientError::Answered(error) if error.code == Code::Locked => {
+        ClientError::Rejected(error) if error.code == Code::Locked => {
             notice(StatusCode::LOCKED, "staff-locked")
         }
         _ => notice(StatusCode::SERVICE_UNAVAILABLE, "staff-away"),
@@ -419,7 +420,7 @@ fn refused(then: &str, error: &ClientError, wrong: &'static str) -> Response {
 fn form(status: StatusCode, then: &str, wrong: Option<&'static str>) -> Response {
     let content = html! {
         (heading("staff-sign-in", "staff-sign-in-lead"))
-        form.part method="post" action=(Url::new(SIGN_IN).with("then", then).as_str()) {
+        form.part method="post" action=(Url::new(SIGN_IN).with_param("then", then).as_str()) {
             @if let Some(wrong) = wrong { p.late #said role="alert" { (say(wrong)) } }
             (Field { complete: "username", ..Field::text("name", "staff-name", "") }.checked(wrong.is_some()))
             (Field::passphrase("password", "staff-password"))

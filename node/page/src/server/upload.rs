@@ -5,11 +5,11 @@
 use std::io::{self, Cursor, Read, Seek};
 
 use allod_formats::import::{
-    LooksLike, Member, ZIP_ENTRY,
+    LooksLike, Member, ZIP_SIGNATURE,
     mail::Survey,
-    opening::{Inside, Opener},
+    opening::{Opened, Opener},
 };
-use allod_platform::sandbox::{Forward, Stopped};
+use allod_platform::sandbox::{ForwardOnly, Stopped};
 use axum::{
     body::{Body, BodyDataStream, Bytes},
     extract::{FromRequest, Multipart, Request, multipart::Field},
@@ -71,7 +71,7 @@ impl Upload {
                 if is_kind {
                     upload.kind = io::read_to_string(body.take(256)).unwrap_or_default();
                 } else if upload.file(&opener, &name, &mut body).is_err() {
-                    upload.add(Member::left_out(name, LooksLike::Damaged), false);
+                    upload.add(Member::skipped(name, LooksLike::Damaged), false);
                 }
             }
             upload
@@ -83,7 +83,7 @@ impl Upload {
     fn file(&mut self, opener: &Opener, name: &str, body: &mut dyn Read) -> io::Result<()> {
         let mut bytes = Vec::new();
         body.take(BEGINNING_BYTES as u64).read_to_end(&mut bytes)?;
-        let most = if bytes.starts_with(ZIP_ENTRY) {
+        let most = if bytes.starts_with(ZIP_SIGNATURE) {
             WHOLE_ARCHIVE_MAX_BYTES
         } else {
             BEGINNING_BYTES
@@ -102,7 +102,7 @@ impl Upload {
         } else {
             self.unpack(
                 name,
-                opener.open(name, Forward(bytes.chain(&mut *body)), None, 0),
+                opener.open(name, ForwardOnly(bytes.chain(&mut *body)), None, 0),
             )
         };
 
@@ -130,14 +130,14 @@ impl Upload {
     fn unpack(
         &mut self,
         name: &str,
-        inside: Result<Inside<impl Read + Seek>, Stopped>,
+        inside: Result<Opened<impl Read + Seek>, Stopped>,
     ) -> Result<bool, Stopped> {
         match inside? {
-            Inside::Plain(Some(LooksLike::Damaged)) => {
-                self.add(Member::left_out(name.to_owned(), LooksLike::Damaged), false);
+            Opened::Plain(Some(LooksLike::Damaged)) => {
+                self.add(Member::skipped(name.to_owned(), LooksLike::Damaged), false);
             }
-            Inside::Plain(_) => return Ok(false),
-            Inside::Condensed(bytes) => self.add(
+            Opened::Plain(_) => return Ok(false),
+            Opened::Condensed(bytes) => self.add(
                 Member {
                     name: name.to_owned(),
                     content: Ok(bytes),
@@ -145,8 +145,8 @@ impl Upload {
                 },
                 false,
             ),
-            Inside::Mail(survey) => self.add_mail(name.to_owned(), survey),
-            Inside::Archive(members) => {
+            Opened::Mail(survey) => self.add_mail(name.to_owned(), survey),
+            Opened::Archive(members) => {
                 let before = (self.files.len(), self.mail.clone(), self.kept_bytes);
                 for member in members {
                     let member = match member {
@@ -179,10 +179,9 @@ impl Upload {
         match member.mail {
             Some(survey) => self.add_mail(member.name, survey),
             None if self.files.len() == FILES_MAX => {}
-            None if kept_bytes > KEPT_MAX_BYTES => self.files.push((
-                Member::left_out(member.name, LooksLike::TooLarge),
-                is_packed,
-            )),
+            None if kept_bytes > KEPT_MAX_BYTES => self
+                .files
+                .push((Member::skipped(member.name, LooksLike::TooLarge), is_packed)),
             None => {
                 self.kept_bytes = kept_bytes;
                 self.files.push((member, is_packed));
@@ -229,9 +228,9 @@ mod tests {
 
     /// Its child process is this program, which then runs the first test up to here.
     fn opener() -> Opener {
-        use allod_formats::import::{mail::HEADS, opening::OPEN};
+        use allod_formats::import::{mail::HEADERS_JOB, opening::OPEN_JOB};
         let test = "server::upload::tests::an_archive_is_read_the_same_whole_and_as_it_arrives";
-        allod_platform::sandbox::start_children_as_test(test, &[&OPEN, &HEADS]);
+        allod_platform::sandbox::start_children_as_test(test, &[&OPEN_JOB, &HEADERS_JOB]);
         Opener::default()
     }
 
@@ -259,7 +258,7 @@ mod tests {
 
     fn streamed(bytes: &[u8]) -> Upload {
         let mut upload = Upload::default();
-        let unpacked = upload.unpack("file", opener().open("file", Forward(bytes), None, 0));
+        let unpacked = upload.unpack("file", opener().open("file", ForwardOnly(bytes), None, 0));
         upload
             .stopped
             .extend(unpacked.err().map(|why| ("file".to_owned(), why)));

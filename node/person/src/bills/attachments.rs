@@ -16,21 +16,21 @@ use allod_app::{
     files,
     imports::{
         mailed,
-        routes::{Writing, whole_id, would_leave},
+        routes::{ImportWriter, parse_import_id, would_disclose},
     },
     index::with_index,
     records::sender,
     server::{
         Api, Reply, Routes,
-        input::{read_kind, record_path},
-        internal,
-        rows::{Row, fingerprint},
+        input::{parse_kind, parse_record_path},
+        internal_failure,
+        rows::{SingletonRow, short_digest},
     },
 };
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{
     mail::Sender,
-    paper::{self, Category, Paper, Reading, Subtype},
+    paper::{self, Category, Paper, PaperContent, Subtype},
 };
 use allod_protocol::{
     model::{
@@ -81,7 +81,7 @@ struct SeenFiles {
 
 impl Coded for SeenFiles {}
 
-impl Row for SeenFiles {
+impl SingletonRow for SeenFiles {
     const NAME: &'static str = "documents.seen";
 }
 
@@ -96,7 +96,7 @@ struct LastRefused(AtomicU64);
 
 /// When a mail's file last exceeded the quota.
 pub fn last_refused(api: &Api) -> Option<Timestamp> {
-    Some(api.kept::<LastRefused>().0.load(Ordering::Relaxed))
+    Some(api.state::<LastRefused>().0.load(Ordering::Relaxed))
         .filter(|at| *at > 0)
         .map(Timestamp::from_millis)
 }
@@ -115,7 +115,7 @@ pub struct Envelope<'m> {
 pub enum Content {
     File(Paper, Vec<u8>),
     /// Its own words.
-    Words(Reading),
+    Words(PaperContent),
 }
 
 /// Reads a file of a mail in the sandbox. Returns `None` unless it is a PDF or an invoice.
@@ -125,29 +125,41 @@ pub enum Content {
 pub async fn read(name: String, bytes: Vec<u8>) -> Reply<Option<Content>> {
     let read = move || match paper::read(&bytes, &name) {
         Ok(paper) => Ok(paper.map(|paper| Content::File(paper, bytes))),
-        Err(why) => Err(Failure::stopped(why, &safe_name(&name))),
+        Err(why) => Err(Failure::from_stopped_reader(why, &safe_name(&name))),
     };
     blocking(read).await
 }
 
 impl Content {
-    pub fn reading(&mut self) -> &mut Reading {
+    pub fn reading(&mut self) -> &mut PaperContent {
         match self {
-            Self::File(Paper { reading, .. }, _) | Self::Words(reading) => reading,
+            Self::File(
+                Paper {
+                    content: reading, ..
+                },
+                _,
+            )
+            | Self::Words(reading) => reading,
         }
     }
 
     pub fn is_bill(&self) -> bool {
-        let (Self::File(Paper { reading, .. }, _) | Self::Words(reading)) = self;
+        let (Self::File(
+            Paper {
+                content: reading, ..
+            },
+            _,
+        )
+        | Self::Words(reading)) = self;
         reading.category != Category::Other
     }
 
     /// A mail that may hold a bill which could not be read.
     pub fn unread(text: String) -> Self {
-        Self::Words(Reading {
+        Self::Words(PaperContent {
             subtype: Some(Subtype::Unread),
             text,
-            ..Reading::default()
+            ..PaperContent::default()
         })
     }
 }
@@ -161,11 +173,15 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
         digest,
         subject,
     } = mail;
-    let turn = api.kept::<ImportLock>();
+    let turn = api.state::<ImportLock>();
     let mut held = turn.0.lock().await;
     let (last, quota) = &mut *held;
     let (mut original, mut item, size) = match &content {
-        Content::File(paper, _) => (paper.original.clone(), paper.item(), paper.bytes),
+        Content::File(paper, _) => (
+            paper.original.clone(),
+            paper.to_import_item(),
+            paper.size_bytes,
+        ),
         Content::Words(reading) => {
             let own = paper::fingerprint(
                 format!("mail {} {digest} {}", sender.sender, reading.text).as_bytes(),
@@ -175,8 +191,8 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
             } else {
                 subject
             };
-            let mut item = ImportItem::new(paper::record_of(&own), reading.fields(title));
-            item.identity.given = Some(format!("sha256:{own}"));
+            let mut item = ImportItem::new(paper::record_path_for(&own), reading.fields(title));
+            item.identity.source_id = Some(format!("sha256:{own}"));
             (own, item, reading.text.len() as u64)
         }
     };
@@ -184,16 +200,16 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
     // copy is kept too.
     if sender.proven && came_from_another(api, &item.record, &sender.sender).await? {
         original = paper::fingerprint(format!("{original} {}", sender.sender).as_bytes());
-        item.record = paper::record_of(&original);
-        item.identity.given = Some(format!("sha256:{original}"));
+        item.record = paper::record_path_for(&original);
+        item.identity.source_id = Some(format!("sha256:{original}"));
     }
-    let mark = fingerprint(original.as_bytes());
-    let record = paper::record_of(&original);
-    if api.row::<SeenFiles>().await?.files.contains(&mark) {
+    let mark = short_digest(original.as_bytes());
+    let record = paper::record_path_for(&original);
+    if api.load_row::<SeenFiles>().await?.files.contains(&mark) {
         return Ok(ImportOutcome::Known);
     }
     let waiting = RecordPath {
-        kind: read_kind(WAITING_DOCUMENT_KIND)?,
+        kind: parse_kind(WAITING_DOCUMENT_KIND)?,
         id: record.id.clone(),
     };
     if exists(api, &record).await? || exists(api, &waiting).await? {
@@ -214,7 +230,7 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
                 .map(move |paper| (paper, one.is_trusted))
         }));
         if !quota.insert(Quota::of(&all)).fits(from, size) {
-            api.kept::<LastRefused>()
+            api.state::<LastRefused>()
                 .0
                 .store(api.now().as_millis(), Ordering::Relaxed);
             return Ok(ImportOutcome::NoRoom);
@@ -241,7 +257,9 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
     add("mail_digest", Value::text(format!("{digest:016x}")));
     add(
         "received_at",
-        Value::Scalar(Scalar::Instant(received.ok_or_else(|| internal("clock"))?)),
+        Value::Scalar(Scalar::Instant(
+            received.ok_or_else(|| internal_failure("clock"))?,
+        )),
     );
     if sender.proven {
         add("sender", Value::text(&sender.sender));
@@ -249,7 +267,7 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
             add("sender_host", Value::text(&sender.host));
         }
     }
-    if would_leave(api, &BTreeSet::from([record.kind])).await? {
+    if would_disclose(api, &BTreeSet::from([record.kind])).await? {
         item = ImportItem::new(waiting, item.fields);
     }
     if let Some(quota) = quota {
@@ -257,7 +275,7 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
     }
     // The file is deleted unless this guard or a record names it.
     let _file = match &content {
-        Content::File(paper, bytes) => Some(files::put(api, &paper.file_name, bytes).await?),
+        Content::File(paper, bytes) => Some(files::store_file(api, &paper.file_name, bytes).await?),
         Content::Words(_) => None,
     };
     Ok(if write(api, item, Some(mark)).await? {
@@ -270,12 +288,12 @@ pub async fn import(api: &Api, content: Content, mail: &Envelope<'_>) -> Reply<I
 /// Turns the waiting documents into documents, which those who borrow documents then get. Returns
 /// how many.
 async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedDocumentsJson> {
-    let turn = api.kept::<ImportLock>();
+    let turn = api.state::<ImportLock>();
     let mut accepted = 0;
     let _turn = turn.0.lock().await;
     for id in request.documents {
-        let waiting = record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?;
-        let record = record_path(&format!("{DOCUMENT_KIND}/{id}"))?;
+        let waiting = parse_record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?;
+        let record = parse_record_path(&format!("{DOCUMENT_KIND}/{id}"))?;
         if !exists(&api, &waiting).await? {
             continue;
         }
@@ -283,8 +301,12 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
         let fields = api
             .output(command::Get::new(vec![Path::Record(waiting.clone())], None))
             .await?;
-        let named =
-            |field: FieldView| Some((FieldName::parse(sender::name(&field)).ok()?, field.value));
+        let named = |field: FieldView| {
+            Some((
+                FieldName::parse(sender::field_name(&field)).ok()?,
+                field.value,
+            ))
+        };
 
         // The person may have imported the same file meanwhile, and corrected it.
         if !exists(&api, &record).await? {
@@ -310,7 +332,7 @@ async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
     with_index(api, move |index| {
         [files::ORIGINAL, "mail_digest"]
             .iter()
-            .any(|field| index.text(&record, field).is_some())
+            .any(|field| index.field_text(&record, field).is_some())
     })
     .await
 }
@@ -324,8 +346,8 @@ async fn came_from_another(api: &Api, record: &RecordPath, sender: &str) -> Repl
             .into_iter()
             .map(|kind| format!("{kind}/{id}"));
         records.any(|it| {
-            index.text(&it, "received_at").is_some()
-                && index.text(&it, "sender").as_ref() != Some(&sender)
+            index.field_text(&it, "received_at").is_some()
+                && index.field_text(&it, "sender").as_ref() != Some(&sender)
         })
     })
     .await
@@ -350,21 +372,21 @@ async fn company(api: &Api, sender: &Sender) -> Reply<Option<String>> {
 /// Writes a record as a part of the mail's import, and returns whether it is new.
 async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Reply<bool> {
     let import = api
-        .row::<SeenFiles>()
+        .load_row::<SeenFiles>()
         .await?
         .import
-        .map(whole_id)
+        .map(parse_import_id)
         .transpose()?;
-    let writing = Writing {
+    let writing = ImportWriter {
         name: SOURCE.to_owned(),
         import,
         dry_run: false,
-        yes: false,
+        may_change_lent: false,
     };
     let imported = writing
         .write(api, SOURCE, None, [item].into_iter().collect())
         .await?;
-    mailed::note(api, imported.import.clone(), mailed::BILLS).await?;
+    mailed::record_import(api, imported.import.clone(), mailed::BILLS).await?;
     note(api, mark, imported.import).await?;
     Ok(imported.new > 0)
 }

@@ -4,7 +4,7 @@
 use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
 use allod_app::{
     index::with_index,
-    server::{Api, Reply, bad_parameter, input::record_path},
+    server::{Api, Reply, bad_parameter, input::parse_record_path},
 };
 use allod_core::failure::NodeRefusal;
 use allod_protocol::model::{
@@ -78,8 +78,8 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> 
                 "transaction/{}",
                 by.strip_prefix("transaction/").unwrap_or(&by)
             );
-            let wanted = record_path(&record)?.to_string();
-            let found = with_index(api, move |index| index.text(&wanted, "amount")).await?;
+            let wanted = parse_record_path(&record)?.to_string();
+            let found = with_index(api, move |index| index.field_text(&wanted, "amount")).await?;
             found.ok_or(Refusal::NoRecord {
                 record: record.clone(),
             })?;
@@ -184,7 +184,7 @@ pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Reply<()> {
 async fn remove(api: &Api, record: &str, name: &'static str) -> Reply<()> {
     let field = format!("{record}/{name}");
     let record = record.to_owned();
-    if with_index(api, move |index| index.text(&record, name))
+    if with_index(api, move |index| index.field_text(&record, name))
         .await?
         .is_some()
     {

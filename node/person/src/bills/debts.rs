@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, HashMap};
 
 use allod_api::{ACCOUNT_SEPARATOR, Subtype};
-use allod_app::server::rows::Row;
-use allod_finance::{days_between, row::compact};
+use allod_app::server::rows::SingletonRow;
+use allod_finance::{days_between, row::compact_reference};
 use allod_protocol::model::codec::Coded;
 use itertools::Itertools;
 use jiff::civil::Date;
@@ -36,7 +36,7 @@ pub struct Joins(pub BTreeMap<String, Option<String>>);
 
 impl Coded for Joins {}
 
-impl Row for Joins {
+impl SingletonRow for Joins {
     const NAME: &'static str = "documents.joins";
 }
 
@@ -133,10 +133,12 @@ impl Debt {
 
     /// The numbers that a payment may quote, each with whether it is certain.
     pub fn references(&self) -> impl Iterator<Item = (String, bool)> {
-        let all = self
-            .papers
-            .iter()
-            .map(|paper| (compact(&paper.reference), !paper.is_guessed("reference")));
+        let all = self.papers.iter().map(|paper| {
+            (
+                compact_reference(&paper.reference),
+                !paper.is_guessed("reference"),
+            )
+        });
         all.filter(|(reference, _)| reference.contains(|letter: char| letter.is_ascii_digit()))
     }
 
@@ -206,7 +208,7 @@ fn balance(papers: &[Document], by_word: &dyn Fn(&Document) -> bool) -> (usize, 
     // A correction is often preceded by a credit note for the whole of the invoice that it
     // replaces.
     let counts = |credit: &&Document| {
-        let is_for_it = compact(&credit.refers_to) == compact(&bill.reference);
+        let is_for_it = compact_reference(&credit.refers_to) == compact_reference(&bill.reference);
         bill.category == BILL
             && credit.category == CREDIT_NOTE
             && (bill.subtype != Some(Subtype::Correction) || is_for_it || credit.day() > bill.day())
@@ -246,7 +248,8 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
             paper.issuer()
         };
         let key = |number: &str| {
-            Some((issuer.clone(), compact(number))).filter(|(_, number)| !number.is_empty())
+            Some((issuer.clone(), compact_reference(number)))
+                .filter(|(_, number)| !number.is_empty())
         };
         let of_mail = if paper.mail.is_empty() {
             None
@@ -301,10 +304,10 @@ pub fn group(documents: Vec<Document>, joins: &Joins) -> Vec<Debt> {
 
 /// Whether a paper is surely about the same debt as an earlier one of the same issuer or mail.
 fn belongs(paper: &Document, other: &Document) -> bool {
-    let own = compact(&paper.reference);
-    let its = compact(&other.reference);
+    let own = compact_reference(&paper.reference);
+    let its = compact_reference(&other.reference);
     let has_its_number = !own.is_empty() && own == its;
-    let names_it = !its.is_empty() && compact(&paper.refers_to) == its;
+    let names_it = !its.is_empty() && compact_reference(&paper.refers_to) == its;
     let apart = days_apart(other, paper).unwrap_or_default();
 
     // Anybody can write a company's name into a file.
@@ -378,7 +381,7 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
 
     for at in order {
         let paper = &debts[at].bill;
-        let numbers = [&paper.refers_to, &paper.reference].map(|number| compact(number));
+        let numbers = [&paper.refers_to, &paper.reference].map(|number| compact_reference(number));
         let amount = paper
             .amount
             .map(|amount| format!("{} {}", paper.company_id, amount.abs().normalize()));
@@ -427,12 +430,13 @@ pub fn likely_parts(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec<
 
 /// Whether a paper may be about the debt of an earlier one that has its number or its amount.
 fn resembles(paper: &Document, other: &Document) -> bool {
-    let own = compact(&paper.reference);
-    let its = compact(&other.reference);
+    let own = compact_reference(&paper.reference);
+    let its = compact_reference(&other.reference);
     let is_named = |one: &Document, other: &Document| {
         !other.company_id.is_empty() && one.namesakes().contains(&other.company_id)
     };
-    let has_its_number = !its.is_empty() && (own == its || compact(&paper.refers_to) == its);
+    let has_its_number =
+        !its.is_empty() && (own == its || compact_reference(&paper.refers_to) == its);
     let lacks_one = its.is_empty()
         || if follows(paper) {
             paper.refers_to.is_empty() && (own.is_empty() || paper.category != BILL)

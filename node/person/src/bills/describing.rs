@@ -4,7 +4,7 @@ use allod_api::{
     BillState, BillWarning, DiscountJson, DocumentJson, PaperJson, SettlingPaymentJson,
 };
 use allod_finance::days_between;
-use allod_formats::{invoice::with_cents, time_text};
+use allod_formats::{invoice::format_with_cents, time_text};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -98,11 +98,11 @@ pub fn debt(
         left: if state == BillState::None {
             None
         } else {
-            left.map(with_cents)
+            left.map(format_with_cents)
         },
         discount: discount.map(|((until, off), left)| DiscountJson {
             until: until.to_string(),
-            amount: with_cents(left - off),
+            amount: format_with_cents(left - off),
         }),
         warnings: warnings.clone(),
         guessed,
@@ -190,10 +190,10 @@ pub fn alone(paper: &Document) -> DocumentJson {
             .map(time_text::rfc3339),
         date: paper.date.map(|date| date.to_string()),
         due: paper.due.map(|due| due.to_string()),
-        amount: paper.amount.map(with_cents),
-        payable: paper.payable.map(with_cents),
-        vat: paper.vat.map(with_cents),
-        former_amount: paper.former_amount.map(with_cents),
+        amount: paper.amount.map(format_with_cents),
+        payable: paper.payable.map(format_with_cents),
+        vat: paper.vat.map(format_with_cents),
+        former_amount: paper.former_amount.map(format_with_cents),
         currency: non_empty(&paper.currency),
         reference: non_empty(&paper.reference),
         iban: non_empty(&paper.account),
@@ -214,7 +214,7 @@ pub fn paper(paper: &Document) -> PaperJson {
         subtype: paper.subtype,
         reference: non_empty(&paper.reference),
         date: paper.day().map(|day| day.to_string()),
-        amount: paper.amount.map(with_cents),
+        amount: paper.amount.map(format_with_cents),
         amount_guessed: paper.is_guessed("amount"),
         currency: non_empty(&paper.currency),
         file_name: non_empty(&paper.file_name),
@@ -225,7 +225,7 @@ pub fn paper(paper: &Document) -> PaperJson {
 fn payment(Settlement { debit, .. }: &Settlement<'_>) -> SettlingPaymentJson {
     SettlingPaymentJson {
         record: debit.record.clone(),
-        amount: with_cents(debit.amount),
+        amount: format_with_cents(debit.amount),
         currency: debit.currency.clone(),
         date: debit.day.to_string(),
         payee: debit.payee.clone(),

@@ -6,9 +6,9 @@ use allod_api::{
     ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND,
     is_shared_sender,
 };
-use allod_app::server::rows::Row;
-use allod_finance::row::{Row as Record, compact, label};
-use allod_formats::import::mail::key;
+use allod_app::server::rows::SingletonRow;
+use allod_finance::row::{Row as Record, compact_reference, truncate_label};
+use allod_formats::import::mail::name_key;
 use allod_protocol::model::codec::Coded;
 use itertools::Itertools;
 use jiff::{civil::Date, tz::TimeZone};
@@ -90,7 +90,7 @@ pub struct Document {
 
 impl Document {
     pub fn of(record: &Record, is_waiting: bool) -> Self {
-        let text = |name: &str| record.label(name).to_owned();
+        let text = |name: &str| record.short_text(name).to_owned();
 
         let mut guessed: Vec<String> =
             serde_json::from_str(record.text("guessed")).unwrap_or_default();
@@ -105,15 +105,15 @@ impl Document {
             }
         };
         let discounts: BTreeMap<String, serde_json::Value> =
-            serde_json::from_str(record.label("discounts")).unwrap_or_default();
+            serde_json::from_str(record.short_text("discounts")).unwrap_or_default();
         let discount = |(until, amount): (String, serde_json::Value)| {
             Some((
                 until.parse().ok()?,
                 money(amount.to_string().trim_matches('"'))?,
             ))
         };
-        let is_other = ["", OTHER].contains(&record.label("category"));
-        let subtype = Subtype::parse(record.label("subtype"));
+        let is_other = ["", OTHER].contains(&record.short_text("category"));
+        let subtype = Subtype::parse(record.short_text("subtype"));
         let received = own("received_at").parse().ok();
         let sender = own("sender");
         let original = own("original");
@@ -125,13 +125,14 @@ impl Document {
             None if original.is_empty() && !record.is_given() && is_by_hand => Origin::Typed,
             None => Origin::File,
         };
-        let or =
-            |name: &str, other: &str| non_empty(record.label(name)).unwrap_or(other.to_owned());
+        let or = |name: &str, other: &str| {
+            non_empty(record.short_text(name)).unwrap_or(other.to_owned())
+        };
         let accounts = record
             .text("iban")
             .split(',')
             .take(ACCOUNTS_MAX)
-            .map(|account| compact(label(account)));
+            .map(|account| compact_reference(truncate_label(account)));
         Self {
             id: record.id.clone(),
             is_waiting,
@@ -152,9 +153,9 @@ impl Document {
             date: record.parse("date"),
             due: record.parse("due"),
             is_due_typed: record.is_typed("due"),
-            amount: money(record.label("amount")),
-            payable: money(record.label("payable")),
-            former_amount: money(record.label("former_amount")),
+            amount: money(record.short_text("amount")),
+            payable: money(record.short_text("payable")),
+            former_amount: money(record.short_text("former_amount")),
             discounts: discounts.into_iter().filter_map(discount).collect(),
             refers_to: text("refers_to"),
             currency: text("currency"),
@@ -182,11 +183,13 @@ impl Document {
         let plain = Self::of(record, false);
         // Her corrections have the names of a document's fields.
         let or = |own: &str, given: &str| {
-            record.label(if record.is_typed(own) || record.label(given).is_empty() {
-                own
-            } else {
-                given
-            })
+            record.short_text(
+                if record.is_typed(own) || record.short_text(given).is_empty() {
+                    own
+                } else {
+                    given
+                },
+            )
         };
         let amount = money(or("amount", "total"));
         let reference = or("reference", "number").to_owned();
@@ -210,7 +213,7 @@ impl Document {
             },
             author: String::new(),
             amount,
-            vat: money(record.label("vat")),
+            vat: money(record.short_text("vat")),
             reference,
             guessed: Vec::new(),
             original: if plain.file_name.is_empty() {
@@ -277,7 +280,7 @@ impl Document {
                 .split(|letter: char| !letter.is_alphanumeric())
                 .filter(|word| !word.is_empty());
             for word in words.take(NAME_WORDS_MAX) {
-                id.push_str(&key(word));
+                id.push_str(&name_key(word));
                 ids.push(id.clone());
             }
         }
@@ -334,7 +337,7 @@ pub struct Confirmations {
 
 impl Coded for Confirmations {}
 
-impl Row for Confirmations {
+impl SingletonRow for Confirmations {
     const NAME: &'static str = "documents.said";
 }
 

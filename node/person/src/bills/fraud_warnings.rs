@@ -8,7 +8,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use allod_api::{BillWarning, Subtype, is_shared_sender};
-use allod_finance::row::compact;
+use allod_finance::row::compact_reference;
 use rust_decimal::Decimal;
 
 use super::{
@@ -350,7 +350,7 @@ fn is_for_it_alone(debit: &Debit, bill: &Document, debts: &[Debt]) -> bool {
     let mut rivals = debts.iter().map(|debt| &debt.bill).filter(|other| {
         other.owed() == bill.owed()
             && !other.reference.is_empty()
-            && debit.label.contains(&compact(&other.reference))
+            && debit.label.contains(&compact_reference(&other.reference))
             && other.issuer() != bill.issuer()
     });
     match debit.went_to(bill) {

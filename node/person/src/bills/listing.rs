@@ -12,12 +12,12 @@ use allod_app::{
 };
 use allod_finance::row::Row;
 use allod_formats::{
-    import::mail::{key, short_key},
+    import::mail::{name_key, short_name_key},
     payee, time_text,
 };
 use allod_protocol::{
     model::refusal::Refusal,
-    sharing::gift::acceptance::{Decision, Decisions},
+    sharing::gift::acceptance::{Decision, ListDecisions},
 };
 use allod_search::Index;
 use itertools::{Itertools, izip};
@@ -54,7 +54,7 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
         .split_whitespace()
         .map(|word| format!(" {word}"))
         .collect();
-    let mut shops = api.output(Decisions(Vec::new())).await?;
+    let mut shops = api.output(ListDecisions(Vec::new())).await?;
     shops.retain(|shop| shop.kind.as_str() == INVOICE_KIND && shop.accepted == Some(true));
     let (mut documents, found) =
         with_index(api, move |index| papers(index, &shops, &words)).await?;
@@ -63,9 +63,9 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
     }
 
     let sources = Sources::without_peers(api).await?;
-    let today = Day::of(api.now()).date();
-    let confirmations = api.row::<Confirmations>().await?;
-    let joins = api.row::<Joins>().await?;
+    let today = Day::from_timestamp(api.now()).date();
+    let confirmations = api.load_row::<Confirmations>().await?;
+    let joins = api.load_row::<Joins>().await?;
     let judged = with_index(api, move |index| {
         let register = sources.join();
         // A bill that is paid by direct debit prints the user's own account.
@@ -141,22 +141,22 @@ fn papers(
         documents.push(document);
     };
     for kind in [DOCUMENT_KIND, WAITING_DOCUMENT_KIND] {
-        index.each(kind, &mut |row| {
+        index.for_each_row(kind, &mut |row| {
             add(Document::of(row, kind == WAITING_DOCUMENT_KIND), row)
         });
     }
 
     let given = shops.iter().flat_map(|shop| {
         index
-            .given(shop.giver, INVOICE_KIND)
+            .gift_paths(shop.giver, INVOICE_KIND)
             .into_iter()
             .map(move |it| (it, shop))
     });
     let given: HashMap<String, &Decision> = given.collect();
-    index.each(INVOICE_KIND, &mut |row| {
+    index.for_each_row(INVOICE_KIND, &mut |row| {
         let record = format!("{INVOICE_KIND}/{}", row.id);
         if let Some(shop) = given.get(&record) {
-            let received = index.first_written(&record).and_then(time_text::to_jiff);
+            let received = index.first_written_at(&record).and_then(time_text::to_jiff);
             add(
                 Document::of_invoice(row, shop.giver.long(), &shop.peer, received),
                 row,
@@ -226,7 +226,7 @@ fn name_company(document: &mut Document, register: &Register) {
         Some(sender) if !document.is_company_typed => register.sender(sender),
         _ => None,
     };
-    let has_name = !key(name).is_empty();
+    let has_name = !name_key(name).is_empty();
 
     // The key leaves no sign in a name, so a stranger's name is never taken for an id.
     let named = || {
@@ -234,8 +234,8 @@ fn name_company(document: &mut Document, register: &Register) {
             return None;
         }
         register
-            .payee(&key(name))
-            .or_else(|| register.payee(&short_key(name)))
+            .payee(&name_key(name))
+            .or_else(|| register.payee(&short_name_key(name)))
     };
 
     if let Some(entry) = sender.or_else(named) {
@@ -243,6 +243,6 @@ fn name_company(document: &mut Document, register: &Register) {
         document.company_id = entry.id();
         document.is_company_listed = entry.is_listed;
     } else if has_name {
-        document.company_id = format!("{ID_PREFIX}{}", short_key(name));
+        document.company_id = format!("{ID_PREFIX}{}", short_name_key(name));
     }
 }

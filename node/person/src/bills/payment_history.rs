@@ -5,10 +5,10 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 use allod_api::PAYMENT_PREFIX;
 use allod_finance::{
     Books, Payment, days_between,
-    row::{compact, label},
+    row::{compact_reference, truncate_label},
 };
 use allod_formats::{
-    import::mail::key,
+    import::mail::name_key,
     payee::{brands, means::Means},
 };
 use allod_search::Index;
@@ -40,9 +40,9 @@ pub struct PaymentHistory {
     pub statements: Option<(Date, Date)>,
 }
 
-/// A text of a payment's record, made [`compact`]. It is empty if the record has none.
+/// A text of a payment's record, made [`compact_reference`]. It is empty if the record has none.
 fn compact_text(index: &Index, record: &str, field: &str) -> String {
-    compact(&index.text(record, field).unwrap_or_default())
+    compact_reference(&index.field_text(record, field).unwrap_or_default())
 }
 
 /// Each payee's name with the accounts at which it was paid, and the first day of each. It is
@@ -50,7 +50,10 @@ fn compact_text(index: &Index, record: &str, field: &str) -> String {
 struct Payees(HashMap<String, HashMap<String, Date>>);
 
 fn own(books: &Books) -> impl Iterator<Item = &Payment> {
-    books.payments.iter().filter(|payment| !payment.is_foreign)
+    books
+        .payments
+        .iter()
+        .filter(|payment| !payment.is_from_company)
 }
 
 impl Payees {
@@ -71,13 +74,13 @@ impl Payees {
 struct PaidFrom(HashSet<String>);
 
 pub fn own_accounts(books: &Books, index: &Index) -> HashSet<String> {
-    let account = |payment: &Payment| index.text(&payment.path(), "account");
-    let paid_from = books.derived(|books| PaidFrom(own(books).filter_map(account).collect()));
+    let account = |payment: &Payment| index.field_text(&payment.path(), "account");
+    let paid_from = books.get_or_derive(|books| PaidFrom(own(books).filter_map(account).collect()));
     paid_from
         .0
         .iter()
-        .chain(&index.text("contact/me", "iban"))
-        .map(|account| compact(account))
+        .chain(&index.field_text("contact/me", "iban"))
+        .map(|account| compact_reference(account))
         .collect()
 }
 
@@ -86,10 +89,10 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
         if name.is_empty() {
             return None;
         }
-        register.payee(&key(name)).map(|entry| entry.id())
+        register.payee(&name_key(name)).map(|entry| entry.id())
     };
     let mut paid = PaymentHistory::default();
-    for (name, accounts) in &books.derived(|books| Payees::of(books, index)).0 {
+    for (name, accounts) in &books.get_or_derive(|books| Payees::of(books, index)).0 {
         if let Some(id) = company(name) {
             // A number that is not an IBAN can't be compared with the one on a bill.
             let ibans = accounts
@@ -108,7 +111,7 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
     for document in debts.iter().map(|debt| &debt.bill) {
         if let Origin::Mail(sender) = &document.origin
             && !sender.contains('@')
-            && let Some(id) = brands::by_domain(sender).and_then(|brand| company(brand.name))
+            && let Some(id) = brands::find_by_domain(sender).and_then(|brand| company(brand.name))
             && paid.companies.contains_key(&id)
         {
             paid.brands.insert(sender.clone());
@@ -131,13 +134,13 @@ pub fn read(debts: &[Debt], books: &Books, register: &Register, index: &Index) -
         .map(|debt| &*debt.bill.company_id)
         .collect();
     let since = debts.iter().filter_map(|debt| debt.since).min();
-    let texts = books.derived(|books| Texts::of(books, index));
+    let texts = books.get_or_derive(|books| Texts::of(books, index));
     let mut ids = HashMap::new();
     let credits = books
         .refunds
         .iter()
         .chain(&books.income)
-        .filter(|credit| !credit.is_foreign);
+        .filter(|credit| !credit.is_from_company);
 
     for (payment, sign) in own(books)
         .map(|payment| (payment, Decimal::ONE))
@@ -186,7 +189,7 @@ fn debit(payment: &Payment, sign: Decimal, index: &Index) -> Debit {
     let is_comparable =
         account.starts_with(char::is_alphabetic) && payment.means != Some(Means::DirectDebit);
     let local = index
-        .text(&record, "local_amount")
+        .field_text(&record, "local_amount")
         .and_then(|amount| amount.parse::<Decimal>().ok());
 
     Debit {
@@ -201,7 +204,7 @@ fn debit(payment: &Payment, sign: Decimal, index: &Index) -> Debit {
             .join(" "),
         local: local
             .map(|amount| amount.abs() * sign)
-            .zip(index.text(&record, "local_currency")),
+            .zip(index.field_text(&record, "local_currency")),
         record,
         is_transfer: payment.means == Some(Means::Transfer),
         day: payment.day,
@@ -225,11 +228,11 @@ impl Texts {
         let text = |payment: &Payment| {
             let texts = ["description", "reference"]
                 .into_iter()
-                .filter_map(|field| index.text(&payment.path(), field));
+                .filter_map(|field| index.field_text(&payment.path(), field));
             (
                 payment.record.clone(),
                 texts
-                    .map(|text| label(&text).to_ascii_uppercase())
+                    .map(|text| truncate_label(&text).to_ascii_uppercase())
                     .join(" "),
             )
         };

@@ -9,7 +9,7 @@ use allod_app::{
     server::{Api, Reply, Routes},
 };
 use allod_finance::days_between;
-use allod_formats::import::mail::{key, short_key};
+use allod_formats::import::mail::{name_key, short_name_key};
 use allod_protocol::model::refusal::Code;
 
 use super::{corrections, describing, document::Origin, listing, listing::ListedDocument};
@@ -36,7 +36,7 @@ pub fn routes() -> Routes {
 async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<DocumentJson>> {
     let is_due = request.due;
     let is_current = request.current;
-    let today = Day::of(api.now()).date();
+    let today = Day::from_timestamp(api.now()).date();
     let mut all = listing::read(&api, &request.q.unwrap_or_default()).await?;
     if let Some(who) = request.company {
         let ids = company_ids(&api, &who, &all).await?;
@@ -62,7 +62,7 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
 }
 
 async fn company_ids(api: &Api, who: &str, all: &[ListedDocument]) -> Reply<Vec<String>> {
-    let sellers = [key(who), short_key(who)].map(|name| format!("{ID_PREFIX}{name}"));
+    let sellers = [name_key(who), short_name_key(who)].map(|name| format!("{ID_PREFIX}{name}"));
     match Register::find(api, who).await {
         Ok(entry) => Ok(entry.ids().collect()),
         Err(failure)
@@ -87,13 +87,13 @@ async fn shown(api: &Api, id: &str) -> Reply<DocumentJson> {
     let record = paper.record();
     let text = with_index(api, move |index| {
         let lines = index
-            .text(&record, "lines")
+            .field_text(&record, "lines")
             .and_then(|lines| serde_json::from_str::<Vec<String>>(&lines).ok());
         Vec::from_iter(
             lines
                 .into_iter()
                 .flatten()
-                .chain(index.text(&record, "text")),
+                .chain(index.field_text(&record, "text")),
         )
         .join("\n")
     });

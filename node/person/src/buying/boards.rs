@@ -10,7 +10,7 @@ use std::{
 
 use allod_core::{
     market::{
-        client::{Client, MarketError},
+        client::{MarketClient, MarketError},
         json::{BoardPage, PAGE_MAX},
     },
     system::locked,
@@ -53,7 +53,7 @@ impl Boards {
     /// Reads what is new on a board. What was read before a failure is kept.
     pub async fn read(
         &self,
-        client: &Client,
+        client: &MarketClient,
         board: &Board,
         now: Timestamp,
         end: Instant,
@@ -61,7 +61,7 @@ impl Boards {
         let shared = self.entry(client.url(), board);
         for number in 0..PAGES_MAX {
             let after = shared.lock().await.cursor.clone();
-            let page = match timeout_at(end, client.board(board, after.as_deref())).await {
+            let page = match timeout_at(end, client.read_board(board, after.as_deref())).await {
                 Ok(Ok(page)) => page,
                 Ok(Err(error)) => {
                     // The cursor may be what the client refused, and would be refused forever.
@@ -153,9 +153,9 @@ impl Cached {
             .items
             .iter()
             .take(PAGE_MAX)
-            .filter_map(|item| item.bytes())
+            .filter_map(|item| item.decode_body())
         {
-            let Ok(Post::Offer(signed)) = Post::read(&bytes) else {
+            let Ok(Post::Offer(signed)) = Post::decode(&bytes) else {
                 continue;
             };
 

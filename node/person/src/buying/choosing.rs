@@ -8,25 +8,27 @@ use allod_api::{
 };
 use allod_app::{
     computed,
-    markets::ours::WAIT_MAX,
-    server::{Api, Reply, input::field_path, internal},
+    markets::own_markets::WAIT_MAX,
+    server::{Api, Reply, input::parse_field_path, internal_failure},
 };
 use allod_core::{domain_file, failure::NodeRefusal};
 use allod_formats::{text::registered_domain, time_text::now};
 use allod_protocol::{
-    exchanges::wishes::{self, DealState, Origin, Plan, Route, Show, WishState, WishView},
+    exchanges::wishes::{self, DealState, Origin, Plan, Route, ShowWish, WishState, WishView},
     model::{
-        id::some_of,
-        market::{ComputedAnswer, IntentId, MarketUrl, OfferId},
+        id::join_first_ids,
+        market::{ComputedAnswer, MarketUrl, OfferId, WishId},
         path::{FieldPath, Selector},
         refusal::Refusal,
     },
     operations::view,
     peer::{
-        domain::{self, Claim, State},
-        markets::Markets,
+        domain::{self, DomainClaim, State},
+        markets::ManageMarkets,
     },
-    step::command::{self, ChooseOffer, Hindrance, Missing, Picked, WithAnswers},
+    step::command::{
+        self, ChooseOffer, ChosenOffer, DeliveryObstacle, OnMissingField, WithAnswers,
+    },
     wire::post::SignedOffer,
 };
 use futures::future::try_join_all;
@@ -51,7 +53,7 @@ pub struct ChoicePreview {
     choice: ChooseOffer,
     lends: Vec<FieldPath>,
     /// What the seller's web site has to confirm.
-    claim: Option<Claim>,
+    claim: Option<DomainClaim>,
     pub json: ChoicePreviewJson,
 }
 
@@ -65,10 +67,10 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
     let missing = || Refusal::NoSuchOffer {
         id: excerpt(beginning),
     };
-    OfferId::beginning(beginning).ok_or_else(missing)?;
+    OfferId::parse_prefix(beginning).ok_or_else(missing)?;
     let wishes = match wish {
-        Some(id) => vec![api.output(Show(id)).await?],
-        None => api.output(wishes::List).await?,
+        Some(id) => vec![api.output(ShowWish(id)).await?],
+        None => api.output(wishes::ListWishes).await?,
     };
     let fits = |found: &FoundOffer| found.view.id.long().starts_with(beginning);
     let mut fitting = Vec::new();
@@ -126,7 +128,7 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
         .iter()
         .any(|(_, other)| other.view.id != found.view.id)
     {
-        let fits = some_of(fitting.iter().map(|(_, found)| found.view.id.long()));
+        let fits = join_first_ids(fitting.iter().map(|(_, found)| found.view.id.long()));
         return Err(Refusal::Ambiguous {
             beginning: beginning.to_owned(),
             fits,
@@ -145,25 +147,25 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
 }
 
 fn is_delicate(answer: &str) -> bool {
-    ComputedAnswer::parse(answer).is_some_and(ComputedAnswer::is_delicate)
+    ComputedAnswer::parse(answer).is_some_and(ComputedAnswer::is_sensitive)
 }
 
 /// The choice in the engine's form.
 fn to_choose(
-    wish: IntentId,
+    wish: WishId,
     found: &FoundOffer,
     request: &ChoiceRequest,
     shunned: Vec<MarketUrl>,
 ) -> Reply<ChooseOffer> {
-    let board = |signed: &SignedOffer| Picked::Board(Box::new(signed.clone()));
+    let board = |signed: &SignedOffer| ChosenOffer::Board(Box::new(signed.clone()));
     let offer = found
         .signed
         .as_deref()
-        .map_or(Picked::Held(found.view.id), board);
+        .map_or(ChosenOffer::Held(found.view.id), board);
     let paths = request
         .only
         .as_ref()
-        .map(|only| only.iter().map(|path| field_path(path)).try_collect());
+        .map(|only| only.iter().map(|path| parse_field_path(path)).try_collect());
     let mut only: Option<Vec<FieldPath>> = paths.transpose()?;
 
     if let Some(only) = &mut only {
@@ -181,7 +183,7 @@ fn to_choose(
         offer,
         only,
         terms: request.terms.clone(),
-        shunned,
+        avoided_markets: shunned,
     })
 }
 
@@ -194,22 +196,22 @@ async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
     let preview = view::Preview {
         peer: None,
         selectors: selectors.clone(),
-        missing: Missing::Skipped,
+        missing: OnMissingField::Skip,
     };
     let mut views = api.output(preview).await?;
-    computed::preview(api, &selectors, Missing::Skipped, &mut views).await?;
+    computed::add_to_preview(api, &selectors, OnMissingField::Skip, &mut views).await?;
     Ok(convert_all(views))
 }
 
 /// The claim that has to be confirmed. A connected company's offer has none, unless its own web
 /// site has denied it.
-fn claim(origin: &Origin) -> Option<Claim> {
+fn claim(origin: &Origin) -> Option<DomainClaim> {
     match origin {
         Origin::Market { seller, .. } => Some(seller.clone()),
         Origin::Peer {
             domain: Some(claim),
             ..
-        } if matches!(claim.state, State::Denied | State::Gone) => Some(Claim {
+        } if matches!(claim.state, State::Denied | State::Gone) => Some(DomainClaim {
             domain: claim.domain.clone(),
             key: claim.key,
         }),
@@ -223,7 +225,7 @@ async fn shunned(api: &Api, origin: &Origin) -> Reply<Vec<(MarketUrl, MarketUseJ
         return Ok(Vec::new());
     };
 
-    let ours = api.output(Markets::List).await?;
+    let ours = api.output(ManageMarkets::List).await?;
     let peers = api.output(command::Peers {}).await?;
     let all = BTreeSet::from_iter(
         ours.into_iter()
@@ -251,7 +253,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
             watched.iter().map(|(url, _)| url.clone()).collect(),
         )
     };
-    let planned = wishes::Preview(choice()?);
+    let planned = wishes::PreviewChoice(choice()?);
     let choice = choice()?;
 
     let (lends, terms, takes_terms, route) = match view.origin {
@@ -315,7 +317,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
             Some(api.output(command::Status {}).await?.name)
         },
         missing: those(&|path| values.iter().all(|field| field.path != path.text())),
-        delicate: those(&|path| Selector::Field(path.clone()).is_delicate()),
+        delicate: those(&|path| Selector::Field(path.clone()).is_sensitive()),
         values,
         until: Time(now().after(Duration::from_secs(view.offer.keeps_s))),
         clauses: terms
@@ -397,7 +399,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
         return views::wish(api, wish)
             .await?
             .choice
-            .ok_or_else(|| internal("choice"));
+            .ok_or_else(|| internal_failure("choice"));
     }
 
     if found.signed.is_some() {
@@ -415,14 +417,14 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
             .await
             .0
         {
-            domain::Found::Named => {}
-            domain::Found::NotNamed => {
+            domain::CheckResult::Named => {}
+            domain::CheckResult::NotNamed => {
                 return Err(NodeRefusal::SellerDenied {
                     domain: claim.domain,
                 }
                 .into());
             }
-            domain::Found::NoAnswer => {
+            domain::CheckResult::NoAnswer => {
                 return Err(NodeRefusal::SellerSilent {
                     domain: claim.domain,
                 }
@@ -446,7 +448,8 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
     } = preview(api, &json.offer.offer, &again).await?;
     check_consent(&json, &again)?;
     let answers =
-        computed::leaving(api, &Vec::from_iter(lends.into_iter().map(Selector::Field))).await?;
+        computed::answers_to_lend(api, &Vec::from_iter(lends.into_iter().map(Selector::Field)))
+            .await?;
     let end = Instant::now() + WAIT_MAX;
     let (_, peers) = api.run(WithAnswers(answers, choice)).await?;
     let mut choice = outcome(api, wish.id, end).await?;
@@ -454,7 +457,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
     if choice.state == ChoiceState::Lent
         && peers
             .iter()
-            .any(|peer| peer.because == Some(Hindrance::Offline))
+            .any(|peer| peer.obstacle == Some(DeliveryObstacle::Offline))
     {
         choice.state = ChoiceState::Queued.into();
         choice.because = Some("away".to_owned());
@@ -462,10 +465,10 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choic
     Ok(choice)
 }
 
-async fn outcome(api: &Api, id: IntentId, end: Instant) -> Reply<ChoiceJson> {
+async fn outcome(api: &Api, id: WishId, end: Instant) -> Reply<ChoiceJson> {
     market_sync::run_now(api, id, end).await?;
     loop {
-        let wish = api.output(Show(id.long())).await?;
+        let wish = api.output(ShowWish(id.long())).await?;
         let state = wish.deal.as_ref().map(|deal| deal.state.clone());
         if state.as_ref().is_some_and(DealState::is_waiting) && Instant::now() < end {
             sleep(LOOK_EVERY).await;
@@ -475,7 +478,7 @@ async fn outcome(api: &Api, id: IntentId, end: Instant) -> Reply<ChoiceJson> {
         let choice = views::wish(api, wish)
             .await?
             .choice
-            .ok_or_else(|| internal("choice"))?;
+            .ok_or_else(|| internal_failure("choice"))?;
         return match (state, choice.because.clone()) {
             (Some(DealState::Failed(_)), Some(why)) => Err(NodeRefusal::ChoiceFailed {
                 from: choice.from,

@@ -4,14 +4,14 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::MarketUseJson;
 use allod_app::{
-    markets::ours::WAIT_MAX,
+    markets::own_markets::WAIT_MAX,
     server::{Api, Reply},
 };
-use allod_core::market::client::Client;
+use allod_core::market::client::MarketClient;
 use allod_formats::time_text::now;
 use allod_messages::quotable;
 use allod_protocol::{
-    exchanges::wishes::{Blocked, OfferView, Offers, Origin, TermsFor, WishView},
+    exchanges::wishes::{BlockedDomains, ListWishOffers, OfferView, Origin, TermsFor, WishView},
     model::{
         market::{Board, BoardKind, MarketUrl},
         path::FieldPath,
@@ -79,7 +79,7 @@ pub fn is_open(wish: &WishView) -> bool {
 /// Waits for markets for at most [`WAIT_MAX`]. None is contacted for a wish that has ended.
 pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply<FetchedOffers> {
     let board = match &wish.area {
-        Some(at) if is_open(wish) => Some(Board::of(BoardKind::Offers, wish.category, at)),
+        Some(at) if is_open(wish) => Some(Board::new(BoardKind::Offers, wish.category, at)),
         _ => None,
     };
     let mut markets = Vec::new();
@@ -92,11 +92,11 @@ pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply
         for (usage, client) in ours {
             markets.push(usage);
             if let Some(client) = client {
-                signed.extend(api.kept::<Boards>().offers(client.url(), &board).await);
+                signed.extend(api.state::<Boards>().offers(client.url(), &board).await);
             }
         }
     }
-    let held = api.output(Offers(wish.id.long())).await?;
+    let held = api.output(ListWishOffers(wish.id.long())).await?;
     let mut offers = Vec::from_iter(
         held.into_iter()
             .map(|view| FoundOffer { view, signed: None }),
@@ -104,12 +104,12 @@ pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply
     offers.extend(viewed(api, wish, signed).await?);
     let mut offers = choosable(api, newest(offers)).await?;
 
-    let blocked = api.output(Blocked::List).await?;
+    let blocked = api.output(BlockedDomains::List).await?;
     let before = offers.len();
     offers.retain(|one| {
         one.signed
             .as_ref()
-            .is_none_or(|signed| !Blocked::covers(&blocked, &signed.seller.domain))
+            .is_none_or(|signed| !BlockedDomains::covers(&blocked, &signed.seller.domain))
     });
     Ok(FetchedOffers {
         blocked: (before - offers.len()) as u64,
@@ -159,9 +159,9 @@ async fn ask(
     api: &Api,
     wish: &WishView,
     board: &Board,
-    ours: &mut [(MarketUseJson, Option<Client>)],
+    ours: &mut [(MarketUseJson, Option<MarketClient>)],
 ) -> Reply<()> {
-    let boards = api.kept::<Boards>();
+    let boards = api.state::<Boards>();
     let end = Instant::now() + WAIT_MAX;
     let mut asked = Vec::from_iter(
         ours.iter_mut()
@@ -174,7 +174,7 @@ async fn ask(
     );
     let (reads, slow) = tokio::join!(reads, market_sync::run_now(api, wish.id, end));
     let slow = slow?;
-    let schedule = api.kept::<Schedule>();
+    let schedule = api.state::<Schedule>();
 
     for ((usage, client), read) in asked.iter_mut().zip(reads) {
         let lacks_quotes = slow.contains(client.url())
@@ -225,7 +225,7 @@ async fn viewed(
         }
 
         found.push(FoundOffer {
-            view: OfferView::of_board(&signed, terms[&name].as_ref()),
+            view: OfferView::from_board(&signed, terms[&name].as_ref()),
             signed: Some(signed),
         });
     }

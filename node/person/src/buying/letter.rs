@@ -33,7 +33,7 @@ pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) 
     body.extend(
         wish.tells
             .iter()
-            .map(|(path, value)| item(buying::answer(lang, path, value))),
+            .map(|(path, value)| item(buying::describe_answer(lang, path, value))),
     );
     body.extend(wish.says.clone());
     body.push(word("wanted"));
@@ -42,7 +42,7 @@ pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) 
         body.extend(
             wish.clauses
                 .iter()
-                .map(|clause| format!("– {}", clause.said(lang))),
+                .map(|clause| format!("– {}", clause.text_in(lang))),
         );
     }
     body.extend([word("only"), messages.text("terms-letter-closing")]);
@@ -51,6 +51,6 @@ pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) 
     Ok(Letter {
         subject: word("subject"),
         body,
-        ..addressed(api, company.for_a_contract(), lang).await?
+        ..addressed(api, company.with_contract_addresses(), lang).await?
     })
 }

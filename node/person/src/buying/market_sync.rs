@@ -17,16 +17,16 @@ use allod_app::{
 };
 use allod_core::{
     market::{
-        client::{Client, MarketError},
+        client::{MarketClient, MarketError},
         json::{Item, PAGE_MAX, ProblemCode, is_cursor},
     },
     system::locked,
 };
 use allod_formats::time_text::now;
 use allod_protocol::{
-    exchanges::wishes::{BoxState, ChoicePost, Errands, Report, TakeQuotes, WishBox},
+    exchanges::wishes::{BoxState, ChoicePost, ListMarketWork, MarketReport, StoreQuotes, WishBox},
     model::{
-        market::{IntentId, MarketAccess, MarketUrl},
+        market::{MarketAccess, MarketUrl, WishId},
         refusal::Code,
         time::Timestamp,
     },
@@ -76,11 +76,11 @@ pub enum Work {
     Choose([u8; 16]),
 }
 
-type Key = (IntentId, MarketUrl, Work);
+type Key = (WishId, MarketUrl, Work);
 
 impl Job {
     async fn all(api: &Api) -> Reply<Vec<Self>> {
-        let (boxes, choices) = api.output(Errands).await?;
+        let (boxes, choices) = api.output(ListMarketWork).await?;
         Ok(choices
             .into_iter()
             .map(Self::Choice)
@@ -133,7 +133,7 @@ pub struct Schedule {
 
 impl Schedule {
     /// Why a job failed when it was last tried.
-    pub fn error(&self, wish: IntentId, market: &MarketUrl, work: Work) -> Option<MarketError> {
+    pub fn error(&self, wish: WishId, market: &MarketUrl, work: Work) -> Option<MarketError> {
         locked(&self.tried)
             .get(&(wish, market.clone(), work))?
             .error
@@ -216,24 +216,24 @@ pub fn problem(error: &MarketError) -> &'static str {
 
 /// Runs the jobs that are due, until the node stops.
 pub async fn keep_running(api: Api) {
-    let schedule = api.kept::<Schedule>();
+    let schedule = api.state::<Schedule>();
     let events = api.event_buffer();
     let running = async {
         loop {
-            let mut changes = markets::ours::changes(&api);
-            let seen = events.newest();
+            let mut changes = markets::own_markets::changes(&api);
+            let seen = events.newest_number();
             let work = async {
                 let wait = match run_due(&api).await {
                     Ok(wait) => wait,
                     Err(failure) if failure.code == Code::Locked => {
                         schedule.keep(&[]);
-                        api.kept::<Boards>().forget();
+                        api.state::<Boards>().forget();
                         WAIT_MAX
                     }
                     Err(_) => BUSY_PAUSE,
                 };
                 tokio::select! {
-                    _ = select_all(EVENTS.map(|event| Box::pin(events.next_of(event, seen)))) => {}
+                    _ = select_all(EVENTS.map(|event| Box::pin(events.wait_for(event, seen)))) => {}
                     () = schedule.wake.notified() => {}
                     () = sleep(wait) => {}
                 }
@@ -250,7 +250,7 @@ pub async fn keep_running(api: Api) {
 
 /// Returns how long nothing more is due.
 async fn run_due(api: &Api) -> Reply<Duration> {
-    let schedule = api.kept::<Schedule>();
+    let schedule = api.state::<Schedule>();
     let jobs = Job::all(api).await?;
     schedule.keep(&jobs);
     let due = jobs.iter().filter(|job| schedule.wait(job).is_zero());
@@ -271,7 +271,7 @@ async fn run_due(api: &Api) -> Reply<Duration> {
 
 /// Runs the jobs of one wish now, and waits for them until `end`. Returns the markets that took
 /// longer.
-pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Reply<Vec<MarketUrl>> {
+pub async fn run_now(api: &Api, wish: WishId, end: Instant) -> Reply<Vec<MarketUrl>> {
     let keys = Job::all(api).await?.into_iter().map(|job| job.key());
     let markets: BTreeSet<MarketUrl> = keys.filter(|key| key.0 == wish).map(|key| key.1).collect();
     let visits = markets.into_iter().map(|market| async move {
@@ -284,9 +284,9 @@ pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Reply<Vec<Marke
 
 /// Runs the jobs of one wish at a market, if its turn comes before `end`. Returns whether they ran
 /// to their end.
-async fn visit_now(api: Api, market: MarketUrl, wish: IntentId, end: Instant) -> bool {
-    let schedule = api.kept::<Schedule>();
-    let mut changes = markets::ours::changes(&api);
+async fn visit_now(api: Api, market: MarketUrl, wish: WishId, end: Instant) -> bool {
+    let schedule = api.state::<Schedule>();
+    let mut changes = markets::own_markets::changes(&api);
     let visited = match timeout_at(end, schedule.turn(&market)).await {
         Ok(turn) => tokio::select! {
             visited = visit(&api, &market, Some(wish), turn) => visited.is_ok(),
@@ -300,20 +300,20 @@ async fn visit_now(api: Api, market: MarketUrl, wish: IntentId, end: Instant) ->
 
 /// Takes back a wish that every market refused, so that it is not posted after its failure was
 /// reported.
-pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Reply<()> {
-    let schedule = api.kept::<Schedule>();
+pub async fn unpublish(api: &Api, wish: WishId, end: Instant) -> Reply<()> {
+    let schedule = api.state::<Schedule>();
     for one in api
-        .output(Errands)
+        .output(ListMarketWork)
         .await?
         .0
         .into_iter()
         .filter(|one| one.wish == wish)
     {
         let _turn = schedule.turn(&one.market.url).await;
-        api.run(Report::Closed(wish, one.market.url.clone()))
+        api.run(MarketReport::Closed(wish, one.market.url.clone()))
             .await?;
         // An empty box that stays open harms nobody, and ends by itself.
-        let _ = timeout_at(end, api.markets().get(&one.market).close(&one.secret)).await;
+        let _ = timeout_at(end, api.markets().get(&one.market).close_box(&one.secret)).await;
     }
     Ok(())
 }
@@ -322,10 +322,10 @@ pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Reply<()> {
 async fn visit(
     api: &Api,
     market: &MarketUrl,
-    wish: Option<IntentId>,
+    wish: Option<WishId>,
     _: OwnedMutexGuard<()>,
 ) -> Reply<()> {
-    let schedule = api.kept::<Schedule>();
+    let schedule = api.state::<Schedule>();
     let mut is_silent = false;
     for job in Job::all(api).await? {
         let key = job.key();
@@ -354,11 +354,11 @@ async fn run(api: &Api, job: &Job) -> Outcome {
     let (wish, market, _) = job.key();
     match job {
         Job::Choice(ChoicePost { to, post, .. }) => {
-            let posted = client.post(*to, post.clone()).await.map(drop);
+            let posted = client.post_to_box(*to, post.clone()).await.map(drop);
             report(
                 api,
                 posted,
-                Report::ChoicePosted(wish, market, Post::id(post)),
+                MarketReport::ChoicePosted(wish, market, Post::id(post)),
             )
             .await
         }
@@ -368,12 +368,12 @@ async fn run(api: &Api, job: &Job) -> Outcome {
             BoxState::ToClose => {
                 // After its last day a wish ends by itself, so a market that has gone is not tried
                 // forever.
-                let is_over = matches!(Post::read(&one.post), Ok(Post::Wish(wish)) if wish.need.until() <= now());
-                let closed = client.close(&one.secret).await;
+                let is_over = matches!(Post::decode(&one.post), Ok(Post::Wish(wish)) if wish.need.until() <= now());
+                let closed = client.close_box(&one.secret).await;
                 report(
                     api,
                     if is_over { Ok(()) } else { closed },
-                    Report::Closed(wish, market),
+                    MarketReport::Closed(wish, market),
                 )
                 .await
             }
@@ -381,43 +381,44 @@ async fn run(api: &Api, job: &Job) -> Outcome {
     }
 }
 
-async fn report(api: &Api, outcome: Result<(), MarketError>, success: Report) -> Outcome {
+async fn report(api: &Api, outcome: Result<(), MarketError>, success: MarketReport) -> Outcome {
     if outcome.is_ok() {
         api.run(success).await?;
     }
     Ok(outcome)
 }
 
-async fn post(api: &Api, client: &Client, one: &WishBox) -> Outcome {
+async fn post(api: &Api, client: &MarketClient, one: &WishBox) -> Outcome {
     let posting = async {
-        client.open(&one.secret).await?;
+        client.open_box(&one.secret).await?;
         client
-            .pin(&one.board, one.post.clone(), Some(&one.secret))
+            .post_to_board(&one.board, one.post.clone(), Some(&one.secret))
             .await
             .map(drop)
     };
     report(
         api,
         posting.await,
-        Report::Posted(one.wish, one.market.url.clone()),
+        MarketReport::Posted(one.wish, one.market.url.clone()),
     )
     .await
 }
 
-async fn read(api: &Api, client: &Client, one: &WishBox) -> Outcome {
+async fn read(api: &Api, client: &MarketClient, one: &WishBox) -> Outcome {
     let name = HEXLOWER.encode(&one.secret.name().0);
     let market = &one.market.url;
     let mut cursor = one.cursor.clone();
     for _ in 0..READS_MAX {
         let mail = match client
-            .read(&[(one.secret.clone(), cursor)], Duration::ZERO)
+            .read_boxes(&[(one.secret.clone(), cursor)], Duration::ZERO)
             .await
         {
             Ok(mail) => mail,
             Err(error) => return Ok(Err(error)),
         };
         if mail.missing.contains(&name) {
-            api.run(Report::Lost(one.wish, market.clone())).await?;
+            api.run(MarketReport::Lost(one.wish, market.clone()))
+                .await?;
             return post(api, client, one).await;
         }
         let Some(page) = mail.boxes.into_iter().find(|page| page.name == name) else {
@@ -428,10 +429,10 @@ async fn read(api: &Api, client: &Client, one: &WishBox) -> Outcome {
             .items
             .iter()
             .take(PAGE_MAX)
-            .filter_map(Item::bytes)
+            .filter_map(Item::decode_body)
             .collect();
         cursor = Some(page.next).filter(|next| is_cursor(next));
-        api.run(TakeQuotes {
+        api.run(StoreQuotes {
             wish: one.wish,
             market: market.clone(),
             posts,

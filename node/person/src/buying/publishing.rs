@@ -5,18 +5,20 @@ use std::time::Duration;
 
 use allod_api::{
     MarketUseJson, SendWish, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson,
-    needs_letter, told,
+    deliveries_json, needs_letter,
 };
 use allod_app::{
     computed,
-    markets::ours::WAIT_MAX,
+    markets::own_markets::WAIT_MAX,
     server::{Api, Reply, bad_parameter},
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::{json::scalar_to_json, time_text::known_time};
+use allod_formats::{json::scalar_to_json, time_text::format_sortable};
 use allod_messages::Lang;
 use allod_protocol::{
-    exchanges::wishes::{Draft, Publish, SendTo, Show, TermsFor, WishView},
+    exchanges::wishes::{
+        DraftNeed, PublishWish, SendWish as SendWishTask, ShowWish, TermsFor, WishView,
+    },
     model::{
         answer::MonthlyAnswers,
         limits::WISH_ANSWERS_MAX,
@@ -24,7 +26,7 @@ use allod_protocol::{
         purpose::Purpose,
         refusal::Refusal,
     },
-    record::answers::Fix,
+    record::answers::FixAnswers,
     sharing::clauses::sets::BUILT_IN,
     step::command::WithAnswers,
     wire::post::Need,
@@ -59,7 +61,7 @@ async fn tells(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
                 }
                 .into());
             }
-            Some(answer) if answer.is_delicate() => {
+            Some(answer) if answer.is_sensitive() => {
                 return Err(Refusal::BadTells {
                     most: WISH_ANSWERS_MAX as u64,
                 }
@@ -68,15 +70,15 @@ async fn tells(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
             Some(answer) => selectors.push(answer.selector()),
         }
     }
-    computed::leaving(api, &selectors).await
+    computed::answers_to_lend(api, &selectors).await
 }
 
 /// Runs all local checks. Nothing is sent or stored.
 pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
-    let wish = api.output(Show(id)).await?;
+    let wish = api.output(ShowWish(id)).await?;
     let answers = tells(api, &request.tell).await?;
     let says = request.say.clone().unwrap_or_default();
-    let draft = |peer| Draft {
+    let draft = |peer| DraftNeed {
         wish: wish.id.long(),
         peer,
         tells: answers.values.clone(),
@@ -104,7 +106,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         via: WishChannel::Market.into(),
         category: need.category.as_str().to_owned(),
         area: need.area.to_string(),
-        last_day: known_time(need.until().before(Duration::from_secs(1)))
+        last_day: format_sortable(need.until().before(Duration::from_secs(1)))
             .chars()
             .take(10)
             .collect(),
@@ -144,7 +146,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         }
         .into();
         if peer.is_none() {
-            let lang = Lang::of_locale(request.lang.as_deref().unwrap_or_default());
+            let lang = Lang::from_locale(request.lang.as_deref().unwrap_or_default());
             json.letter = Some(letter::write(api, company, &json, lang).await?);
         }
     } else {
@@ -226,7 +228,7 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         .collect();
     api.run(WithAnswers(
         answers,
-        Publish {
+        PublishWish {
             wish: wish.id.long(),
             tells,
             says,
@@ -237,8 +239,8 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
 
     let end = Instant::now() + WAIT_MAX;
     market_sync::run_now(api, wish.id, end).await?;
-    let wish = api.output(Show(wish.id.long())).await?;
-    let schedule = api.kept::<Schedule>();
+    let wish = api.output(ShowWish(wish.id.long())).await?;
+    let schedule = api.state::<Schedule>();
     let refusal = |(market, has): &(MarketUrl, bool)| {
         let error = schedule
             .error(wish.id, market, Work::Post)
@@ -273,7 +275,7 @@ pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Re
         Some(peer) => {
             api.run(WithAnswers(
                 answers,
-                SendTo {
+                SendWishTask {
                     wish: wish.id.long(),
                     peer,
                     tells,
@@ -283,13 +285,13 @@ pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Re
             .await?
             .1
         }
-        None => api.run(Fix(answers)).await?.1,
+        None => api.run(FixAnswers(answers)).await?.1,
     };
 
     Ok(WishSentJson {
         via: json.via,
         files: Vec::new(),
-        told: told(peers),
+        told: deliveries_json(peers),
         letter: json.letter,
     })
 }

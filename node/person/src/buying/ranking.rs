@@ -14,9 +14,9 @@ use allod_app::{
 };
 use allod_finance::{
     Books,
-    readings::Reading,
+    readings::MeterReading,
     tariff,
-    tariff::{Cost, Unpriced, Verdict, Year},
+    tariff::{Cost, PricingError, ReadingYear, Verdict},
 };
 use allod_formats::{json::scalar_to_json, offer, offer::Amount};
 use allod_messages::quotable;
@@ -41,7 +41,7 @@ pub struct Ranker {
     books: Arc<Books>,
     /// The yearly kWh that the user typed and the year made of it, while there are too few
     /// readings.
-    typed: Option<(u32, Year)>,
+    typed: Option<(u32, ReadingYear)>,
     answers: Vec<(ComputedAnswer, Option<Scalar>)>,
     /// The domains and keys that this node has checked.
     proven: Vec<Standing>,
@@ -62,7 +62,7 @@ impl Ranker {
         let peers = api.output(command::Peers {}).await?;
         let books = books(api).await?;
         let kwh = with_index(api, |index| computed::typed_kwh(index)).await?;
-        let kwh = if books.year().days() < READING_DAYS_ENOUGH {
+        let kwh = if books.newest_year().days() < READING_DAYS_ENOUGH {
             kwh
         } else {
             None
@@ -70,7 +70,7 @@ impl Ranker {
         Ok(Self {
             books,
             typed: kwh.map(|kwh| (kwh, even_year(api, kwh))),
-            answers: computed::current(api).await?,
+            answers: computed::current_values(api).await?,
             proven: peers
                 .into_iter()
                 .filter_map(|peer| peer.domain)
@@ -140,19 +140,19 @@ impl Ranker {
         }
     }
 
-    fn cost(&self, price: &Price) -> Result<Cost, Unpriced> {
+    fn cost(&self, price: &Price) -> Result<Cost, PricingError> {
         let Some((_, year)) = &self.typed else {
             return self.books.cost(price);
         };
         // One figure for the year says nothing about its months.
-        tariff::cost(price, year, &self.books.off_peak).map(|cost| Cost {
+        tariff::compute_cost(price, year, &self.books.off_peak).map(|cost| Cost {
             months_cents: Vec::new(),
             ..cost
         })
     }
 
     fn usage(&self) -> Option<UsageJson> {
-        let year = self.books.year();
+        let year = self.books.newest_year();
         let from = month(year.months().first()?);
         let to = month(year.months().last()?);
         Some(UsageJson {
@@ -241,7 +241,7 @@ impl Ranker {
             estimated_because: to_texts(reasons.flatten()),
             tariff: stated(
                 &offer.price,
-                tariff::other_zone(&offer.price, self.books.year()),
+                tariff::foreign_zone(&offer.price, self.books.newest_year()),
             ),
             months: match &cost {
                 Some(cost) if offer.price.kwh.is_some() => self.months(cost).collect(),
@@ -278,19 +278,19 @@ impl Ranker {
 
     fn months(&self, cost: &Cost) -> impl Iterator<Item = MonthCostJson> {
         self.books
-            .year()
+            .newest_year()
             .months()
             .iter()
             .zip(&cost.months_cents)
             .map(|(one, cents)| MonthCostJson {
                 month: month(one),
-                cost: OfferNumber::of_cents(*cents),
+                cost: OfferNumber::from_cents(*cents),
                 partial: one.is_partial(),
             })
     }
 
     fn requirement(&self, criterion: &Criterion, currency: &str) -> RequirementJson {
-        let verdict = tariff::judge(criterion, currency, &self.answers);
+        let verdict = tariff::evaluate_criterion(criterion, currency, &self.answers);
         let own = self
             .answers
             .iter()
@@ -310,12 +310,12 @@ impl Ranker {
 }
 
 /// The 365 days before this month, each with the same share of a yearly figure.
-fn even_year(api: &Api, kwh: u32) -> Year {
-    let as_of = computed::as_of(api);
+fn even_year(api: &Api, kwh: u32) -> ReadingYear {
+    let as_of = computed::current_month(api);
     let kwh = Decimal::from(kwh) / Decimal::from(365);
     let midnight = |back: i32| {
         as_of
-            .start_of(as_of.first.saturating_sub(back.days()))
+            .start_of(as_of.first_day.saturating_sub(back.days()))
             .as_millis()
             .cast_signed()
             / 1_000
@@ -325,12 +325,12 @@ fn even_year(api: &Api, kwh: u32) -> Year {
         .rev()
         .map(midnight)
         .tuple_windows()
-        .map(|(start_s, end_s)| Reading {
+        .map(|(start_s, end_s)| MeterReading {
             start_s,
             end_s,
             kwh,
         });
-    Year::of(&days.collect_vec(), &api.system().zone())
+    ReadingYear::from_readings(&days.collect_vec(), &api.system().zone())
 }
 
 /// Makes each text that the seller chose [`quotable`], once for the terminal, the page and
@@ -405,7 +405,7 @@ fn twins(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
     }))
 }
 
-fn month(month: &tariff::Month) -> String {
+fn month(month: &tariff::CoveredMonth) -> String {
     month.first_day.strftime("%Y-%m").to_string()
 }
 

@@ -5,12 +5,12 @@ use allod_api::{
     CloseWish, CompareOffers, ComparisonJson, FollowOffers, FollowedJson, Items, ListBlocked,
     ListFollowed, ListWishes, NoteSwitch, OfferIdJson, PreviewChoice, PreviewWish, PublishWish,
     RemoveTypedOffer, ShowWish, TypeOffer, UnblockDomain, UnfollowOffers, WishJson,
-    WishPreviewJson, told,
+    WishPreviewJson, deliveries_json,
 };
 use allod_app::{
-    markets::ours::WAIT_MAX,
-    records::sender::sender,
-    server::{Api, Reply, Routes, bad_parameter, internal, read_optional_time},
+    markets::own_markets::WAIT_MAX,
+    records::sender::load_sender,
+    server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_optional_timestamp},
 };
 use allod_core::{country, failure::NodeRefusal};
 use allod_formats::{
@@ -22,10 +22,13 @@ use allod_formats::{
 use allod_protocol::{
     exchanges::{
         wishes,
-        wishes::{AddOffer, Blocked, DealState, Follow, FollowView, Follows, RemoveOffer, Show},
+        wishes::{
+            AddOffer, BlockedDomains, DealState, Follow, FollowView,
+            ListFollowed as ListFollowedTask, RemoveOffer, ShowWish as ShowWishTask,
+        },
     },
     model::{
-        address::read_domain,
+        address::parse_domain,
         market::{Area, Category},
         refusal::Refusal,
     },
@@ -101,34 +104,34 @@ fn amount(text: &str) -> Result<Amount, NodeRefusal> {
 }
 
 async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
-    Ok(Items::all(
-        views::wishes(&api, api.output(wishes::List).await?).await?,
+    Ok(Items::single_page(
+        views::wishes(&api, api.output(wishes::ListWishes).await?).await?,
     ))
 }
 
 async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
     let category = category(new.category.as_str())?;
-    let until = read_optional_time(&new.until)?;
+    let until = parse_optional_timestamp(&new.until)?;
     let most = new.max.as_deref().map(amount).transpose()?;
     let most = most.map(|most| wishes::Amount {
-        value: most.decimal(),
+        value: most.to_decimal(),
         currency: most.currency,
     });
     let area = match new.area {
         Some(area) => Area::parse(area.trim()),
         None => {
-            let written = sender(&api).await?.country;
-            Area::parse(country::code(&written).unwrap_or(written.trim()))
+            let written = load_sender(&api).await?.country;
+            Area::parse(country::find_code(&written).unwrap_or(written.trim()))
         }
     };
     let area = Some(area.filter(exists).ok_or(NodeRefusal::BadArea {})?);
 
     let wish = api
-        .output(wishes::Add {
+        .output(wishes::AddWish {
             text: new.text,
             category,
             area,
-            most,
+            price_max: most,
             until,
             terms: new.terms,
         })
@@ -137,17 +140,17 @@ async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
 }
 
 async fn show_wish(api: Api, ShowWish { id }: ShowWish) -> Reply<WishJson> {
-    views::wish(&api, api.output(Show(id)).await?).await
+    views::wish(&api, api.output(ShowWishTask(id)).await?).await
 }
 
 async fn close_wish(api: Api, CloseWish { id }: CloseWish) -> Reply<WishJson> {
-    let wish = api.output(wishes::Close(id)).await?;
+    let wish = api.output(wishes::CloseWish(id)).await?;
     market_sync::run_now(&api, wish.id, Instant::now() + WAIT_MAX).await?;
     views::wish(&api, wish).await
 }
 
 async fn cancel_choice(api: Api, CancelChoice { id }: CancelChoice) -> Reply<WishJson> {
-    views::wish(&api, api.output(wishes::Cancel(id)).await?).await
+    views::wish(&api, api.output(wishes::CancelChoice(id)).await?).await
 }
 
 async fn note_switch(api: Api, request: NoteSwitch) -> Reply<WishJson> {
@@ -161,8 +164,10 @@ async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> 
 }
 
 async fn publish_wish(api: Api, request: PublishWish) -> Reply<WishJson> {
-    api.to_its_end(|api| async move { publishing::publish(&api, request.id, &request.body).await })
-        .await
+    api.run_to_completion(|api| async move {
+        publishing::publish(&api, request.id, &request.body).await
+    })
+    .await
 }
 
 async fn compare_offers(
@@ -174,7 +179,7 @@ async fn compare_offers(
     } else {
         Contact::Markets
     };
-    let wish = api.output(Show(id)).await?;
+    let wish = api.output(ShowWishTask(id)).await?;
     let (fetched, ranker) =
         tokio::try_join!(fetch_offers(&api, &wish, contact), Ranker::of(&api, &wish))?;
     let mut offers = Vec::from_iter(
@@ -199,8 +204,8 @@ async fn compare_offers(
         currency,
         usage,
         typed_kwh,
-    } = ranking.map_err(|_| internal("comparison"))?;
-    let wish = views::wish(&api, api.output(Show(wish.id.long())).await?).await?;
+    } = ranking.map_err(|_| internal_failure("comparison"))?;
+    let wish = views::wish(&api, api.output(ShowWishTask(wish.id.long())).await?).await?;
     Ok(ComparisonJson {
         items,
         wish,
@@ -213,7 +218,7 @@ async fn compare_offers(
 }
 
 async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
-    let wish = api.output(Show(new.id)).await?;
+    let wish = api.output(ShowWishTask(new.id)).await?;
     let from = new.from.trim().to_owned();
     let defaults = Defaults {
         category: Some(wish.category),
@@ -226,9 +231,11 @@ async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
                 bad_parameter("from", "is missing"),
             ));
         }
-        (Some(price), None) => {
-            offer::from_value(&offer::plain(&from, &amount(&price)?), now(), &defaults)?
-        }
+        (Some(price), None) => offer::from_value(
+            &offer::single_payment_file(&from, &amount(&price)?),
+            now(),
+            &defaults,
+        )?,
         (None, Some(file)) => offer::read(file.as_bytes(), now(), &defaults)?,
         _ => {
             return Err(bad_parameter(
@@ -269,7 +276,7 @@ async fn choose_offer(api: Api, request: ChooseOffer) -> Reply<ChoiceJson> {
 }
 
 async fn list_blocked(api: Api, _: ListBlocked) -> Reply<Items<BlockedJson>> {
-    let domains = api.output(Blocked::List).await?;
+    let domains = api.output(BlockedDomains::List).await?;
     Ok(domains
         .into_iter()
         .map(|domain| BlockedJson { domain })
@@ -285,7 +292,7 @@ fn written(name: &str) -> Reply<String> {
             },
         )
     };
-    read_domain(name).ok_or_else(bad)
+    parse_domain(name).ok_or_else(bad)
 }
 
 async fn block_domain(api: Api, request: BlockDomain) -> Reply<BlockedJson> {
@@ -296,21 +303,21 @@ async fn block_domain(api: Api, request: BlockDomain) -> Reply<BlockedJson> {
             Refusal::BadDomain { name: domain },
         ));
     }
-    api.run(Blocked::Add(domain.clone())).await?;
+    api.run(BlockedDomains::Add(domain.clone())).await?;
     Ok(BlockedJson { domain })
 }
 
 async fn unblock_domain(api: Api, request: UnblockDomain) -> Reply<BlockedJson> {
     let domain = written(&request.domain)?;
-    if !api.output(Blocked::List).await?.contains(&domain) {
+    if !api.output(BlockedDomains::List).await?.contains(&domain) {
         return Err(NodeRefusal::NotBlocked { domain }.into());
     }
-    api.run(Blocked::Remove(domain.clone())).await?;
+    api.run(BlockedDomains::Remove(domain.clone())).await?;
     Ok(BlockedJson { domain })
 }
 
 async fn list_followed(api: Api, _: ListFollowed) -> Reply<Items<FollowedJson>> {
-    Ok(Items::all(api.output(Follows).await?))
+    Ok(Items::single_page(api.output(ListFollowedTask).await?))
 }
 
 async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Reply<FollowedJson> {
@@ -327,7 +334,7 @@ async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Reply<Fol
         })
         .await?;
     let now = api
-        .output(Follows)
+        .output(ListFollowedTask)
         .await?
         .into_iter()
         .find(|one| one.peer == peer);
@@ -337,7 +344,7 @@ async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Reply<Fol
         offers: Vec::new(),
     });
     Ok(FollowedJson {
-        told: told(peers),
+        told: deliveries_json(peers),
         ..now.into()
     })
 }

@@ -9,22 +9,22 @@ use std::collections::BTreeMap;
 
 use allod_api::{
     ChoiceJson, ChoiceState, ContractJson, Day, NoteSwitch, OldContractJson, SwitchJson,
-    SwitchStage, addressee,
+    SwitchStage, addressee_id,
 };
 use allod_app::{
     books::books,
     server::{
         Api, Reply, bad_parameter,
-        rows::{Row, fingerprint},
+        rows::{SingletonRow, short_digest},
     },
 };
 use allod_finance::{Books, contracts::Contract};
-use allod_messages::insights::written;
+use allod_messages::insights::decimal_text;
 use allod_protocol::{
-    exchanges::wishes::{self, Offers, Origin, Show, WishState, WishView},
+    exchanges::wishes::{self, ListWishOffers, Origin, ShowWish, WishState, WishView},
     model::{
         codec::Coded,
-        market::{Category, IntentId, OfferId},
+        market::{Category, OfferId, WishId},
         refusal::Refusal,
     },
     step::{table::Key, task::Task},
@@ -46,11 +46,11 @@ const FINAL_BILL_DAYS: i64 = 45;
 
 /// At most one switch for each wish that the engine keeps.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Switches(BTreeMap<IntentId, Switch>);
+pub struct Switches(BTreeMap<WishId, Switch>);
 
 impl Coded for Switches {}
 
-impl Row for Switches {
+impl SingletonRow for Switches {
     const NAME: &'static str = "wishes.switches";
 }
 
@@ -75,7 +75,7 @@ enum Old {
 
 impl Old {
     fn of(record: &str) -> Self {
-        Self::Paid(fingerprint(record.as_bytes()))
+        Self::Paid(short_digest(record.as_bytes()))
     }
 
     fn contract(self, books: &Books) -> Option<&Contract> {
@@ -110,7 +110,7 @@ impl Switches {
             return Ok(None);
         };
         Ok(api
-            .output(Offers(wish.id.long()))
+            .output(ListWishOffers(wish.id.long()))
             .await?
             .into_iter()
             .find_map(|view| match view.origin {
@@ -138,7 +138,7 @@ impl Switches {
             (SwitchStage::Confirmed, sent) if sent.is_some() || old.is_none() => SwitchStage::Done,
             // Whoever cancelled before choosing still needs the new contract.
             (SwitchStage::Chosen, Some(sent))
-                if wish.ended.is_some_and(|at| Day::of(at) <= sent) =>
+                if wish.ended.is_some_and(|at| Day::from_timestamp(at) <= sent) =>
             {
                 SwitchStage::Done
             }
@@ -163,7 +163,7 @@ fn records<'b>(books: &'b Books, contract: &'b Contract) -> impl Iterator<Item =
 
 /// The name of the company that the user typed in as the current one, and its ids.
 async fn current_company(api: &Api, wish: &WishView) -> Reply<Option<(String, Vec<String>)>> {
-    for view in api.output(Offers(wish.id.long())).await? {
+    for view in api.output(ListWishOffers(wish.id.long())).await? {
         if let Origin::Typed {
             from,
             is_current: true,
@@ -171,7 +171,7 @@ async fn current_company(api: &Api, wish: &WishView) -> Reply<Option<(String, Ve
         {
             let ids = lookup::names(api, &from)
                 .await
-                .map_or_else(|_| vec![addressee("", &from)], |(_, ids)| ids);
+                .map_or_else(|_| vec![addressee_id("", &from)], |(_, ids)| ids);
             return Ok(Some((from, ids)));
         }
     }
@@ -203,14 +203,14 @@ async fn old_contract(
         // An earlier cancellation was of another contract, since the user called this one current.
         cancellations
             .iter()
-            .find(|one| one.went_to(&ids) && Day::of(wish.added) <= one.sent)
+            .find(|one| one.went_to(&ids) && Day::from_timestamp(wish.added) <= one.sent)
     } else {
         let Some(contract) = old.contract(&books) else {
             return Ok(None);
         };
         json.company.clone_from(&contract.name);
         json.record = records(&books, contract).next().map(str::to_owned);
-        json.price = Some(written(contract.price));
+        json.price = Some(decimal_text(contract.price));
         json.currency = Some(contract.currency.clone());
         cancellations.iter().find(|one| one.ends(contract))
     };
@@ -225,14 +225,14 @@ async fn guess(api: &Api, wish: &WishView) -> Reply<Option<Old>> {
     let current = current_company(api, wish).await?;
     let is_alike = |contract: &Contract| contract.category == wish.category.as_str();
     let fitting = books.contracts.iter().filter(|contract| match &current {
-        Some((_, ids)) => ids.contains(&addressee("", &contract.name)),
+        Some((_, ids)) => ids.contains(&addressee_id("", &contract.name)),
         None => REPLACING.contains(&wish.category) && is_alike(contract),
     });
     let likeliest = fitting.max_by_key(|one| {
         (
             is_alike(one),
-            one.rise.map(|(_, since)| since),
-            one.yearly(),
+            one.price_rise.map(|(_, since)| since),
+            one.yearly_cost(),
         )
     });
     let paid = likeliest
@@ -247,7 +247,7 @@ pub async fn begin(api: &Api, wish: &WishView, typed: Option<OfferId>) -> Reply<
     let id = wish.id;
     let old = guess(api, wish).await?;
     api.step(move |tx| {
-        let kept = wishes::List.run(tx)?;
+        let kept = wishes::ListWishes.run(tx)?;
         let key = Key::meta(Switches::NAME);
         if kept.iter().any(|wish| {
             wish.id == id && matches!(wish.state, WishState::Chosen | WishState::Closed)
@@ -260,7 +260,7 @@ pub async fn begin(api: &Api, wish: &WishView, typed: Option<OfferId>) -> Reply<
         }
 
         if typed.is_some() {
-            wishes::Close(id.long()).run(tx)?;
+            wishes::CloseWish(id.long()).run(tx)?;
         }
 
         let mut all: Switches = tx.get(&key)?.unwrap_or_default();
@@ -289,8 +289,8 @@ pub async fn note(
         replaces,
     }: NoteSwitch,
 ) -> Reply<WishView> {
-    let wish = api.output(Show(id)).await?;
-    if api.row::<Switches>().await?.of(&wish).is_none() {
+    let wish = api.output(ShowWish(id)).await?;
+    if api.load_row::<Switches>().await?.of(&wish).is_none() {
         return Err(bad_parameter(
             "id",
             "names a quote request without a chosen offer",
@@ -334,12 +334,12 @@ pub async fn mark_replaced(
     books: &Books,
     mut described: Vec<ContractJson>,
 ) -> Reply<Vec<ContractJson>> {
-    let all = api.row::<Switches>().await?;
+    let all = api.load_row::<Switches>().await?;
     if all.0.is_empty() {
         return Ok(described);
     }
 
-    for wish in api.output(wishes::List).await?.iter().rev() {
+    for wish in api.output(wishes::ListWishes).await?.iter().rev() {
         let Some(switch) = all
             .of(wish)
             .filter(|switch| switch.stage() != SwitchStage::Dropped)
@@ -360,7 +360,8 @@ pub async fn mark_replaced(
 
         // A payment for a quarter or longer is a renewal, and never a final bill.
         let allowed = if json.months >= 3 { 0 } else { FINAL_BILL_DAYS };
-        let paid_after_days = Day(contract.last).since(Day::of(wish.ended.unwrap_or(wish.added)));
+        let paid_after_days = Day(contract.last_day)
+            .days_since(Day::from_timestamp(wish.ended.unwrap_or(wish.added)));
         json.replaced_by = Some(wish.id.long());
         json.switched = switch.stage() == SwitchStage::Done && paid_after_days <= allowed;
         json.last_payment_ahead = json.switched && json.months == 1 && paid_after_days <= 0;

@@ -3,18 +3,18 @@
 use allod_api::{ChoiceJson, ChoiceState, MarketUseJson, Time, WishJson};
 use allod_app::{
     markets,
-    server::{Api, Reply, rows::fingerprint},
+    server::{Api, Reply, rows::short_digest},
 };
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    market::client::Client,
+    market::client::MarketClient,
 };
 use allod_formats::{offer::Amount, text::registered_domain};
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::{
         wishes,
-        wishes::{BoxState, DealState, DealView, Errands, Origin, WishState, WishView},
+        wishes::{BoxState, DealState, DealView, ListMarketWork, Origin, WishState, WishView},
     },
     model::{market::MarketUrl, refusal::Code},
     peer::domain::{Standing, State},
@@ -49,8 +49,8 @@ pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
 
 /// The user's markets. One that a peer runs gets no client, since that peer could link an address
 /// to the user.
-pub async fn markets(api: &Api) -> Reply<Vec<(MarketUseJson, Option<Client>)>> {
-    let ours = markets::ours::clients(api).await?;
+pub async fn markets(api: &Api) -> Reply<Vec<(MarketUseJson, Option<MarketClient>)>> {
+    let ours = markets::own_markets::clients(api).await?;
     let peers = api.output(command::Peers {}).await?;
     let each = ours.into_iter().map(|(market, client)| {
         let usage = market_use(&peers, &market.url);
@@ -73,7 +73,7 @@ pub fn misuse(id: &'static str, failure: impl Into<Failure>) -> Failure {
 pub fn digest(shown: &impl Serialize) -> String {
     format!(
         "{:016x}",
-        fingerprint(&serde_json::to_vec(shown).expect("it is plain data"))
+        short_digest(&serde_json::to_vec(shown).expect("it is plain data"))
     )
 }
 
@@ -105,7 +105,7 @@ pub fn seller(origin: &Origin) -> &str {
 }
 
 pub fn highest_price(wish: &WishView) -> Option<Amount> {
-    let most = wish.most.as_ref()?;
+    let most = wish.price_max.as_ref()?;
     Some(Amount {
         cents: most.value.millionths()? / 10_000,
         currency: most.currency.clone(),
@@ -117,8 +117,8 @@ pub async fn wish(api: &Api, wish: WishView) -> Reply<WishJson> {
 }
 
 pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
-    let schedule = api.kept::<Schedule>();
-    let (boxes, choices) = api.output(Errands).await?;
+    let schedule = api.state::<Schedule>();
+    let (boxes, choices) = api.output(ListMarketWork).await?;
     let one = |wish: WishView| {
         let waits = |market| {
             MarketUseJson::new(
@@ -162,7 +162,7 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
             text: wish.text,
         }
     };
-    let switches = api.row::<Switches>().await?;
+    let switches = api.load_row::<Switches>().await?;
     let mut all = Vec::new();
 
     for wish in wishes {
@@ -193,13 +193,13 @@ fn choice(deal: &DealView, unposted: usize) -> ChoiceJson {
         DealState::Failed(why) => (
             ChoiceState::Failed,
             Some(match why {
-                wishes::Failure::Cancelled => ChoiceJson::CANCELLED,
-                wishes::Failure::OfferEnded => "ended",
-                wishes::Failure::TermsDeclined => "declined",
-                wishes::Failure::SellerGone => "gone",
-                wishes::Failure::CannotLend => "impossible",
-                wishes::Failure::TimedOut => "late",
-                wishes::Failure::Unproven => "unproven",
+                wishes::DealFailure::Cancelled => ChoiceJson::CANCELLED,
+                wishes::DealFailure::OfferEnded => "ended",
+                wishes::DealFailure::TermsDeclined => "declined",
+                wishes::DealFailure::SellerGone => "gone",
+                wishes::DealFailure::CannotLend => "impossible",
+                wishes::DealFailure::TimedOut => "late",
+                wishes::DealFailure::Unproven => "unproven",
             }),
         ),
     };

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use allod_api::CollectWhy;
-use allod_app::server::rows::Row;
+use allod_app::server::rows::SingletonRow;
 use allod_core::failure::Failure;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
@@ -24,7 +24,7 @@ pub struct Folders(pub BTreeMap<String, Folder>);
 
 impl Coded for Folders {}
 
-impl Row for Folders {
+impl SingletonRow for Folders {
     const NAME: &'static str = "collect";
 }
 
@@ -72,6 +72,6 @@ pub fn why_given_up(stopped: Stopped, file: &str) -> Result<CollectWhy, Failure>
         Stopped::Time => CollectWhy::Time,
         Stopped::Output => CollectWhy::Output,
         Stopped::Crashed => CollectWhy::Crashed,
-        Stopped::NotStarted => return Err(Failure::stopped(stopped, file)),
+        Stopped::NotStarted => return Err(Failure::from_stopped_reader(stopped, file)),
     })
 }

@@ -10,7 +10,7 @@ use std::{
 };
 
 use allod_api::CollectWhy;
-use allod_app::server::{Api, Reply, rows::Row};
+use allod_app::server::{Api, Reply, rows::SingletonRow};
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
@@ -26,7 +26,7 @@ pub struct GivenUp(Vec<Note>);
 
 impl Coded for GivenUp {}
 
-impl Row for GivenUp {
+impl SingletonRow for GivenUp {
     const NAME: &'static str = "collect.given_up";
 }
 
@@ -58,8 +58,8 @@ impl GivenUp {
     /// The notes, without those of files that this run is reading, or was reading when it was
     /// locked.
     pub async fn all(api: &Api) -> Reply<Vec<Note>> {
-        let Self(mut notes) = api.row().await?;
-        let run = api.kept::<Run>().0;
+        let Self(mut notes) = api.load_row().await?;
+        let run = api.state::<Run>().0;
         notes.retain(|note| note.waiting.why != CollectWhy::Interrupted || note.run != run);
         Ok(notes)
     }
@@ -70,7 +70,7 @@ impl GivenUp {
             folder: folder.to_owned(),
             stamp,
             waiting,
-            run: api.kept::<Run>().0,
+            run: api.state::<Run>().0,
         };
         let change = move |Self(notes): &mut Self| {
             notes.retain(|note| {

@@ -8,7 +8,7 @@ use allod_api::{
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{computer::blocking, failure::NodeRefusal, limits::PAGE_MAX};
-use allod_protocol::{operations::import::Imports, step::command::Page};
+use allod_protocol::{operations::import::ListImports, step::command::Page};
 
 use super::{
     folders::{FOLDERS_MAX, Folder, Folders, Waiting},
@@ -24,7 +24,7 @@ pub fn routes() -> Routes {
 }
 
 async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
-    let Folders(mut folders) = api.row().await?;
+    let Folders(mut folders) = api.load_row().await?;
     for note in GivenUp::all(&api).await?.into_iter().rev() {
         folders
             .entry(note.folder)
@@ -36,7 +36,7 @@ async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
             limit: PAGE_MAX,
             after: None,
         };
-        let imports = api.output(Imports { page }).await?;
+        let imports = api.output(ListImports { page }).await?;
         let is_imported = |waiting: &Waiting| {
             let mut later = imports
                 .items

@@ -2,9 +2,9 @@
 
 use std::{fs, fs::File, path::Path};
 
-use allod_app::server::rows::fingerprint;
-use allod_client::imports::files::Unopened;
-use allod_platform::file::{Positioned, canonical, modified};
+use allod_app::server::rows::short_digest;
+use allod_client::imports::files::UnopenedFile;
+use allod_platform::file::{Positioned, canonical, modified_time};
 
 use super::folders::Mark;
 
@@ -26,7 +26,7 @@ const TAIL_BYTES: u64 = 4_096;
 /// A file as one scan found it.
 #[derive(Clone)]
 pub struct ScannedFile {
-    pub file: Unopened,
+    pub file: UnopenedFile,
     pub stamp: u64,
     pub size_bytes: u64,
 }
@@ -34,7 +34,7 @@ pub struct ScannedFile {
 /// The files of a folder, without those of the node's own home.
 pub fn files(folder: &Path, home: &Path) -> impl Iterator<Item = ScannedFile> {
     let home = canonical(home).unwrap_or_else(|_| home.to_owned());
-    Unopened::within(folder, LEVELS_MAX)
+    UnopenedFile::walk(folder, LEVELS_MAX)
         .filter(move |file| {
             !file.path.starts_with(&home) && !UNFINISHED.iter().any(|end| file.name.ends_with(end))
         })
@@ -42,21 +42,21 @@ pub fn files(folder: &Path, home: &Path) -> impl Iterator<Item = ScannedFile> {
 }
 
 impl ScannedFile {
-    fn of(file: Unopened) -> Option<Self> {
+    fn of(file: UnopenedFile) -> Option<Self> {
         let about = fs::symlink_metadata(&file.path)
             .ok()
             .filter(|about| about.is_file() && about.len() > 0)?;
-        let (seconds, nanoseconds) = modified(&about);
+        let (seconds, nanoseconds) = modified_time(&about);
         let stamp = format!("{} {seconds} {nanoseconds} {}", about.len(), file.name);
         Some(Self {
             file,
-            stamp: fingerprint(stamp.as_bytes()),
+            stamp: short_digest(stamp.as_bytes()),
             size_bytes: about.len(),
         })
     }
 
     pub fn id(&self) -> u64 {
-        fingerprint(self.file.name.as_bytes())
+        short_digest(self.file.name.as_bytes())
     }
 
     pub fn is_unchanged(&self) -> bool {
@@ -74,7 +74,7 @@ impl ScannedFile {
 
     fn tail(&self, end: u64) -> u64 {
         self.bytes_before(end, TAIL_BYTES)
-            .map_or(0, |bytes| fingerprint(&bytes))
+            .map_or(0, |bytes| short_digest(&bytes))
     }
 
     pub fn mark(&self) -> Mark {

@@ -21,12 +21,13 @@ use allod_app::{
     imports::{
         health,
         routes::{
-            Writing, contradiction, is_no_bill, strip_origins, undo_all, whole_id, would_leave,
+            ImportWriter, find_contradiction, is_other_paper, parse_import_id, strip_origins,
+            undo_import, would_disclose,
         },
     },
-    server::{Api, Reply, rows::fingerprint},
+    server::{Api, Reply, rows::short_digest},
 };
-use allod_client::imports::files::{Content, InputFile, Inspected, Opened, last_part};
+use allod_client::imports::files::{Content, InputFile, InputFiles, Inspected, file_name_of};
 use allod_core::{computer::blocking, limits::IMPORT_MAX_BYTES};
 use allod_formats::{
     export::is_original,
@@ -65,7 +66,7 @@ struct ScanSignal(Notify);
 
 /// Starts a scan, after the folders changed or the node was unlocked.
 pub fn wake(api: &Api) {
-    api.kept::<ScanSignal>().0.notify_one();
+    api.state::<ScanSignal>().0.notify_one();
 }
 
 /// The stamps of a folder's files.
@@ -81,13 +82,13 @@ struct Stamps {
 /// Runs until the node stops. Without a folder, and while the node is locked, it only waits for
 /// [`wake`].
 pub async fn watch(api: Api) {
-    let bell = api.kept::<ScanSignal>();
+    let bell = api.state::<ScanSignal>();
     let mut known = HashMap::new();
     let watching = async {
         loop {
             let mut before = std::mem::take(&mut known);
-            for (path, folder) in api.row::<Folders>().await.unwrap_or_default().0 {
-                let id = fingerprint(path.as_bytes());
+            for (path, folder) in api.load_row::<Folders>().await.unwrap_or_default().0 {
+                let id = short_digest(path.as_bytes());
                 let visit = FolderScan::of(&api, path, folder);
                 let stamps = visit
                     .run(before.remove(&id).unwrap_or_default())
@@ -285,14 +286,14 @@ impl<'v> FolderScan<'v> {
         &mut self,
         seen: &ScannedFile,
         file: &str,
-        mut files: Opened,
+        mut files: InputFiles,
         mut mark: Mark,
         mut cut: Option<String>,
     ) -> Reply<Option<Waiting>> {
         let mut import = None;
         let mut waits = None;
         let mut given_up = None;
-        let mut budget = Budget::of_collected(seen.size_bytes);
+        let mut budget = Budget::for_collected(seen.size_bytes);
         while let (Some(InputFile { name, content, .. }), rest) =
             blocking(move || Ok((files.next(), files))).await?
         {
@@ -366,7 +367,7 @@ impl<'v> FolderScan<'v> {
     /// `file` is the path within the folder, and `name` is that of the file itself or of one inside
     /// it.
     fn waiting(&self, file: &str, name: &str, why: CollectWhy) -> Waiting {
-        let name = last_part(Path::new(name)).chars().take(255).collect();
+        let name = file_name_of(Path::new(name)).chars().take(255).collect();
         Waiting {
             file: file.to_owned(),
             name,
@@ -410,10 +411,10 @@ impl<'v> FolderScan<'v> {
                 &bytes,
                 Hints {
                     maps: Some(&maps),
-                    ..Hints::of(&own_name, None, None)
+                    ..Hints::new(&own_name, None, None)
                 },
             );
-            Ok(read.map(|read| (read.format.is_paper().then_some(bytes), read)))
+            Ok(read.map(|read| (read.format.is_document().then_some(bytes), read)))
         });
 
         let (original, mut read) = match read.await {
@@ -442,36 +443,39 @@ impl<'v> FolderScan<'v> {
         }
 
         // A downloads folder is full of manuals and tickets.
-        if is_no_bill(format, &records) {
+        if is_other_paper(format, &records) {
             return Ok(None);
         }
 
         let is_full = self.folder.records.saturating_add(records.len() as u64) > FOLDER_RECORDS_MAX;
         if is_full
-            || !budget.takes_all(&records)
-            || !budget.takes_original(original.as_ref().map_or(0, Vec::len))
+            || !budget.charge_records(&records)
+            || !budget.charge_original(original.as_ref().map_or(0, Vec::len))
         {
             return Ok(Some(CollectWhy::Output));
         }
-        if contradiction(self.api, format, &records).await?.is_some() {
+        if find_contradiction(self.api, format, &records)
+            .await?
+            .is_some()
+        {
             return Ok(Some(CollectWhy::Question));
         }
 
-        let dry_run = would_leave(self.api, &kinds).await?;
+        let dry_run = would_disclose(self.api, &kinds).await?;
         if let Some(cut) = cut
             && !dry_run
         {
             self.folder.records = self
                 .folder
                 .records
-                .saturating_sub(undo_all(self.api, cut, Consent::Missing).await?.removed);
+                .saturating_sub(undo_import(self.api, cut, Consent::Missing).await?.removed);
         }
 
-        let writing = Writing {
+        let writing = ImportWriter {
             name: name.to_owned(),
-            import: import.clone().map(whole_id).transpose()?,
+            import: import.clone().map(parse_import_id).transpose()?,
             dry_run,
-            yes: false,
+            may_change_lent: false,
         };
         let imported = match original {
             Some(original) => {
@@ -499,7 +503,7 @@ impl<'v> FolderScan<'v> {
 
     async fn write_mail(&mut self, survey: Survey) -> Reply<()> {
         if !survey.senders.is_empty() {
-            let name = last_part(Path::new(&self.path));
+            let name = file_name_of(Path::new(&self.path));
             let senders = survey.senders.into_values().collect();
             let request = ImportSenders {
                 name,

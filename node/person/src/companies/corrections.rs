@@ -13,11 +13,11 @@ use allod_app::{
 use allod_core::failure::NodeRefusal;
 use allod_finance::{
     Books, Payment,
-    corrections::{Change, Correction, Corrections, category_named},
+    corrections::{Change, Correction, Corrections, parse_category},
     sums::INCOME,
 };
 use allod_formats::{
-    import::record_name,
+    import::derive_record_id,
     payee::category::{ALL, OTHER, TRANSFERS},
 };
 use allod_protocol::model::time::Timestamp;
@@ -28,7 +28,7 @@ use super::{
 };
 
 pub fn correction_json(correction: &Correction) -> CorrectionJson {
-    let mut company = &correction.called;
+    let mut company = &correction.displayed_name;
     let (what, value) = match &correction.change {
         Change::Merge(parts) => {
             company = parts.first().unwrap_or(company);
@@ -43,14 +43,14 @@ pub fn correction_json(correction: &Correction) -> CorrectionJson {
         Change::Payment(_, category) => (CorrectionKind::Payment, Some((*category).to_owned())),
         Change::Contract(true) => (CorrectionKind::Contract, None),
         Change::Contract(false) => (CorrectionKind::NoContract, None),
-        Change::NoContractAt(price) => (CorrectionKind::NoContractAt, Some(price.to_string())),
+        Change::NoContractAtPrice(price) => (CorrectionKind::NoContractAt, Some(price.to_string())),
         Change::NoCompany => (CorrectionKind::NoCompany, None),
-        Change::Leave => (CorrectionKind::Leave, None),
+        Change::Skip => (CorrectionKind::Leave, None),
     };
 
     CorrectionJson {
         correction: correction.id.clone(),
-        at: correction.at.map(Time),
+        at: correction.made_at.map(Time),
         company: company.clone(),
         what: what.into(),
         value,
@@ -61,7 +61,8 @@ pub fn correction_json(correction: &Correction) -> CorrectionJson {
 /// Describes a correction of a company that was paid in these currencies. A price is stored without
 /// one.
 pub fn paid_in(correction: &Correction, currencies: &BTreeSet<String>) -> CorrectionJson {
-    let is_known = matches!(correction.change, Change::NoContractAt(_)) && currencies.len() == 1;
+    let is_known =
+        matches!(correction.change, Change::NoContractAtPrice(_)) && currencies.len() == 1;
     CorrectionJson {
         currency: if is_known {
             currencies.first().cloned()
@@ -75,11 +76,11 @@ pub fn paid_in(correction: &Correction, currencies: &BTreeSet<String>) -> Correc
 /// The same with the currencies that the books show.
 fn with_currency(correction: &Correction, books: &Books) -> CorrectionJson {
     let mut currencies = BTreeSet::new();
-    if matches!(correction.change, Change::NoContractAt(_)) {
+    if matches!(correction.change, Change::NoContractAtPrice(_)) {
         for payment in &books.payments {
             let payee = payment.payee.as_ref();
             if payee.is_some_and(|payee| {
-                payee.name == correction.called || correction.keys.contains(&payee.key)
+                payee.name == correction.displayed_name || correction.keys.contains(&payee.key)
             }) {
                 currencies.insert(payment.currency.to_string());
             }
@@ -93,7 +94,7 @@ fn with_currency(correction: &Correction, books: &Books) -> CorrectionJson {
 /// # Errors
 /// `node-no-category`, which lists those that a person can choose.
 pub fn category(id: &str) -> Reply<&'static str> {
-    category_named(&id.to_lowercase()).ok_or_else(|| {
+    parse_category(&id.to_lowercase()).ok_or_else(|| {
         let known = [&ALL[..], &[TRANSFERS, OTHER, OWN]].concat().join(", ");
         NodeRefusal::NoCategory {
             name: id.to_owned(),
@@ -108,7 +109,7 @@ pub fn next_time(api: &Api, before: &Corrections) -> Timestamp {
     let last = before
         .all()
         .last()
-        .and_then(|last| last.at)
+        .and_then(|last| last.made_at)
         .map_or(0, |at| at.as_millis().saturating_add(1));
     Timestamp::from_millis(last).max(api.now())
 }
@@ -122,16 +123,16 @@ pub async fn store(
     let first = next_time(api, before).as_millis();
     let mut stored = Vec::new();
     for (correction, millis) in new.into_iter().zip(first..) {
-        let id = format!("{}_{millis}", record_name(&correction.called));
+        let id = format!("{}_{millis}", derive_record_id(&correction.displayed_name));
         let correction = Correction {
             id,
-            at: Some(Timestamp::from_millis(millis)),
+            made_at: Some(Timestamp::from_millis(millis)),
             ..correction
         };
         set(
             api,
             &format!("company/{}", correction.id),
-            correction.written(),
+            correction.to_fields(),
         )
         .await?;
         stored.push(correction_json(&correction));
@@ -178,7 +179,7 @@ fn guess_of(books: &Books, id: &str) -> Reply<PaymentGuessJson> {
     };
 
     let found = find(&books.payments, false, None)
-        .or_else(|| find(&books.left_out, false, None))
+        .or_else(|| find(&books.excluded, false, None))
         .or_else(|| find(&books.refunds, true, None))
         .or_else(|| find(&books.income, true, Some(INCOME)));
     Ok(found.ok_or(NodeRefusal::NoPayment { id: id.to_owned() })?)

@@ -7,12 +7,12 @@ use std::collections::HashMap;
 
 use allod_api::ListedCompanyJson;
 use allod_core::country;
-use allod_formats::import::mail::key;
+use allod_formats::import::mail::name_key;
 use axum::http::Uri;
 use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
-use super::register::{Entry, short_key};
+use super::register::{Entry, short_name_key};
 
 /// Whether a company serves a person in the country `home`. `wrote` means that the person has mail
 /// from its domain.
@@ -20,11 +20,11 @@ fn serves(listed: &ListedCompanyJson, home: Option<&str>, wrote: bool) -> bool {
     let seat = listed
         .address
         .as_deref()
-        .and_then(|address| country::code(address.lines().last()?));
+        .and_then(|address| country::find_code(address.lines().last()?));
     let ending = listed
         .domain
         .as_deref()
-        .and_then(|domain| country::code(domain.rsplit('.').next()?));
+        .and_then(|domain| country::find_code(domain.rsplit('.').next()?));
     match listed.countries.as_slice() {
         [] => seat.is_none() || seat == home,
         // A firm abroad with a site of that country is more likely a branch, or another firm of the
@@ -57,7 +57,7 @@ impl Directory {
     pub fn find(&self, text: &str) -> Vec<&ListedCompanyJson> {
         let words: Vec<String> = text
             .split_whitespace()
-            .map(key)
+            .map(name_key)
             .filter(|word| !word.is_empty())
             .collect();
         let fits =
@@ -87,7 +87,7 @@ impl Directory {
                 .for_each(|key| by_key.entry(key).or_default().push(listed));
         }
 
-        let home = country::code(country);
+        let home = country::find_code(country);
         let only = |key: &str, wrote: bool| {
             let found = by_key
                 .get(key)?
@@ -101,12 +101,19 @@ impl Directory {
         };
 
         let of = |entry: &Entry| {
-            let mut keys =
-                Vec::from_iter(entry.senders.first().map(|best| (key(&best.sender), true)));
+            let mut keys = Vec::from_iter(
+                entry
+                    .senders
+                    .first()
+                    .map(|best| (name_key(&best.sender), true)),
+            );
             // A peer chooses its own name, so that name must not earn it another company's legal
             // name.
             if !entry.keys.is_empty() {
-                keys.extend([(key(&entry.name), false), (short_key(&entry.name), false)]);
+                keys.extend([
+                    (name_key(&entry.name), false),
+                    (short_name_key(&entry.name), false),
+                ]);
             }
 
             let listed = keys.iter().find_map(|(key, wrote)| only(key, *wrote));

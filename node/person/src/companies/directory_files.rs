@@ -16,8 +16,8 @@ use allod_api::{
     ShowDirectoryLists, UpdateDirectory,
 };
 use allod_app::{
-    records::sender::sender,
-    server::{Api, Reply, rows::Row},
+    records::sender::load_sender,
+    server::{Api, Reply, rows::SingletonRow},
 };
 use allod_core::{
     computer::blocking,
@@ -26,7 +26,7 @@ use allod_core::{
     system::locked,
 };
 use allod_formats::{
-    import::mail::{key, label},
+    import::mail::{first_label, name_key},
     text::registered_domain,
 };
 use allod_messages::{letter_format::is_email, plain_lines};
@@ -42,7 +42,7 @@ use serde_json::Value;
 
 use super::{
     directory::{Directory, web_address},
-    register::{Register, short_key},
+    register::{Register, short_name_key},
     stored_record::{bad_detail, now},
 };
 use crate::non_empty;
@@ -68,17 +68,17 @@ const LIMITS: Limits = Limits {
     memory_bytes: Allowance {
         base: 512 * MIB,
         per_mib: 32 * MIB,
-        most: 4_096 * MIB,
+        max: 4_096 * MIB,
     },
     processor_seconds: Allowance {
         base: 30,
         per_mib: 10,
-        most: 600,
+        max: 600,
     },
     output_bytes: Allowance {
         base: MIB,
         per_mib: 4 * MIB,
-        most: LIST_MAX_BYTES,
+        max: LIST_MAX_BYTES,
     },
     children: 1,
 };
@@ -89,7 +89,7 @@ pub async fn companies_find(api: Api, request: SearchDirectory) -> Reply<Directo
     let text = request.q.unwrap_or_default();
     let entries = Register::read(&api).await?.listed();
     let directory = load(&api).await?;
-    let matches = directory.matches(&entries, &sender(&api).await?.country);
+    let matches = directory.matches(&entries, &load_sender(&api).await?.country);
     let found = directory.find(&text);
     let item = |listed: &&ListedCompanyJson| {
         let place = matches.iter().position(|known| {
@@ -130,7 +130,7 @@ struct FetchedLists([bool; 2]);
 
 impl Coded for FetchedLists {}
 
-impl Row for FetchedLists {
+impl SingletonRow for FetchedLists {
     const NAME: &'static str = "public-lists";
 }
 
@@ -154,7 +154,7 @@ struct ParsedLists(Mutex<Option<([Stamp; FILES.len()], Arc<Directory>)>>);
 /// The public lists that are here. They are parsed again only after their files changed.
 pub async fn load(api: &Api) -> Reply<Arc<Directory>> {
     let home = api.home().to_owned();
-    let parsed = api.kept::<ParsedLists>();
+    let parsed = api.state::<ParsedLists>();
     blocking(move || {
         let stamps = FILES.map(|name| {
             home.join(name)
@@ -216,7 +216,7 @@ async fn update(api: &Api, from: String) -> Reply<()> {
         let bytes = fetched
             .or_else(|| read_file(Path::new(&from)))
             .unwrap_or_default();
-        let read = read_list(&bytes).map_err(|why| Failure::stopped(why, &from))?;
+        let read = read_list(&bytes).map_err(|why| Failure::from_stopped_reader(why, &from))?;
         let (date, companies) = read.ok_or(NodeRefusal::NotAList { from })?;
         let (file, date) = date.map_or((FILES[1], now), |date| (FILES[0], date));
         let list = Directory {
@@ -238,7 +238,7 @@ type List = (Option<String>, Vec<ListedCompanyJson>);
 /// Parses a list in a child process. Returns `None` if the file is neither of the two lists.
 fn read_list(bytes: &[u8]) -> Result<Option<List>, Stopped> {
     let mut stream = LIST.run(&(), Cursor::new(bytes), Some(bytes.len() as u64))?;
-    let date: Option<String> = stream.json(LISTED_MAX_BYTES)?;
+    let date: Option<String> = stream.require_json(LISTED_MAX_BYTES)?;
     let mut companies = Vec::new();
     while let Some(listed) = stream.next_json(LISTED_MAX_BYTES)? {
         companies.push(checked(listed).ok_or(Stopped::Crashed)?);
@@ -247,7 +247,7 @@ fn read_list(bytes: &[u8]) -> Result<Option<List>, Stopped> {
 }
 
 fn send_list(parent: &Parent) -> io::Result<()> {
-    let bytes = parent.whole_file()?;
+    let bytes = parent.read_whole_file()?;
     let dated = datenanfragen(&bytes).map(|(date, companies)| (Some(date), companies));
     let (date, companies) = dated.unwrap_or_else(|| (None, cnil(&bytes).unwrap_or_default()));
     parent.send_json(&date)?;
@@ -279,18 +279,21 @@ fn checked(listed: ListedCompanyJson) -> Option<ListedCompanyJson> {
 }
 
 fn with_keys(listed: ListedCompanyJson) -> (ListedCompanyJson, Vec<String>) {
-    let mut keys = vec![key(&listed.company), short_key(&listed.company)];
+    let mut keys = vec![name_key(&listed.company), short_name_key(&listed.company)];
     keys.extend(
         listed
             .domain
             .iter()
             .chain(&listed.runs)
-            .map(|name| key(name)),
+            .map(|name| name_key(name)),
     );
 
     // A bank statement shows "Netflix" for Netflix International B.V., whose site is netflix.com.
-    let brand = listed.domain.as_deref().map(|domain| key(label(domain)));
-    keys.extend(brand.filter(|brand| key(&listed.company).starts_with(brand)));
+    let brand = listed
+        .domain
+        .as_deref()
+        .map(|domain| name_key(first_label(domain)));
+    keys.extend(brand.filter(|brand| name_key(&listed.company).starts_with(brand)));
     keys.dedup();
     (listed, keys)
 }
@@ -377,7 +380,7 @@ fn cnil(bytes: &[u8]) -> Option<Vec<ListedCompanyJson>> {
         .headers()
         .ok()?
         .iter()
-        .map(|title| key(title).replace("codepostal", "cp"))
+        .map(|title| name_key(title).replace("codepostal", "cp"))
         .collect();
     let column = |whose: &str, what: &str| {
         titles

@@ -102,7 +102,7 @@ pub async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJs
             }
             .into());
         }
-        if peer.kind != Some(NodeKind::Vendor) {
+        if peer.kind != Some(NodeKind::Company) {
             return Err(NodeRefusal::MergesNoCompany {
                 name: peer.peer.clone(),
             }
@@ -121,12 +121,12 @@ pub async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJs
 
     let mut all = sources.books.corrections.all().to_vec();
     all.push(Correction {
-        at: Some(next_time(&api, &sources.books.corrections)),
+        made_at: Some(next_time(&api, &sources.books.corrections)),
         ..into.merge(&who)
     });
     shown(
         &api,
-        &Register::join(&sources, &Corrections::of(all)).take_any(&id)?,
+        &Register::join(&sources, &Corrections::replay(all)).take_any(&id)?,
     )
     .await
 }
@@ -151,7 +151,7 @@ pub async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJs
         .ok_or_else(|| no_payee(&request.who))?;
     let contract = request.contract.map(|is_contract| match price {
         Some(price) if !is_contract && entry.guess.contracts.len() > 1 => {
-            Change::NoContractAt(price.abs())
+            Change::NoContractAtPrice(price.abs())
         }
         _ => Change::Contract(is_contract),
     });

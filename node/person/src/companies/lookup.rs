@@ -3,14 +3,14 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, things};
+use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, data_categories};
 use allod_app::{
     books::books,
-    peers::loans,
-    records::sender::sender,
+    peers::load_given_grants,
+    records::sender::load_sender,
     server::{Api, Reply},
 };
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use allod_protocol::{
     exchanges::rights,
     model::{
@@ -111,7 +111,7 @@ async fn brief(api: &Api) -> Reply<Arc<[CompanyJson]>> {
         .iter()
         .map(|peer| (peer.id, peer.peer.clone(), peer.state, peer.kind));
     let basis: Basis = (sources.revision(), peers.collect());
-    let cache = sources.books.derived(|_| Brief::default());
+    let cache = sources.books.get_or_derive(|_| Brief::default());
     let mut cached = cache.lock().await;
     if let Some((_, all)) = cached.as_ref().filter(|(known, _)| *known == basis) {
         return Ok(Arc::clone(all));
@@ -126,7 +126,10 @@ async fn brief(api: &Api) -> Reply<Arc<[CompanyJson]>> {
         .map(|entry| company_json(entry, &[], Match::default()));
     Ok(Arc::clone(
         &cached
-            .insert((basis, all.sorted_by_cached_key(CompanyJson::rank).collect()))
+            .insert((
+                basis,
+                all.sorted_by_cached_key(CompanyJson::sort_key).collect(),
+            ))
             .1,
     ))
 }
@@ -141,7 +144,7 @@ pub async fn having(api: &Api, what: &str) -> Reply<Vec<CompanyJson>> {
     companies.iter_mut().for_each(|company| {
         company
             .holds
-            .retain(|hold| things::answers(&hold.what, what))
+            .retain(|hold| data_categories::matches_query(&hold.what, what))
     });
     companies.retain(|company| !company.holds.is_empty());
     companies.sort_by_cached_key(|company| !company.holds.iter().any(|hold| hold.sure));
@@ -160,7 +163,7 @@ async fn letter_addressees(api: &Api) -> Reply<impl Iterator<Item = String> + us
 async fn requests(api: &Api) -> Reply<HashMap<String, usize>> {
     let by_letter = letter_addressees(api).await?;
     let over_allod = api
-        .list_all(|page| rights::List {
+        .list_all(|page| rights::ListRequests {
             ours: Some(true),
             page,
         })
@@ -176,13 +179,13 @@ async fn requests(api: &Api) -> Reply<HashMap<String, usize>> {
 pub async fn described(api: &Api, entries: &[Entry]) -> Reply<Vec<CompanyJson>> {
     let loans = match entries.iter().flat_map(|entry| &entry.peers).collect_vec()[..] {
         [] => Vec::new(),
-        [peer] => loans(api, Some(peer.peer.clone())).await?,
+        [peer] => load_given_grants(api, Some(peer.peer.clone())).await?,
         _ => peer_cache::loans(api, &*books(api).await?).await?,
     };
     let by_peer = loans.iter().into_group_map_by(|loan| &loan.peer);
     let requests = requests(api).await?;
     let directory = super::directory_files::load(api).await?;
-    let country = sender(api).await?.country;
+    let country = load_sender(api).await?.country;
 
     let describe = |(entry, found): (&Entry, _)| {
         let loans = entry
@@ -207,7 +210,9 @@ pub async fn described(api: &Api, entries: &[Entry]) -> Reply<Vec<CompanyJson>> 
         .iter()
         .zip(directory.matches(entries, &country))
         .map(describe);
-    Ok(companies.sorted_by_cached_key(CompanyJson::rank).collect())
+    Ok(companies
+        .sorted_by_cached_key(CompanyJson::sort_key)
+        .collect())
 }
 
 pub fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> CompanyJson {
@@ -233,7 +238,7 @@ pub fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> Co
             .iter()
             .flat_map(|peer| [Some(peer.since), peer.last_seen])
             .flatten()
-            .map(known_time),
+            .map(format_sortable),
     );
     if times.is_empty() {
         times.extend(typed.iter().filter_map(|typed| typed.text("added")));
@@ -300,13 +305,13 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
 
     for loan in loans {
         let runs = matches!(loan.state, GrantState::Active | GrantState::Suspended);
-        let since = known_time(loan.from);
+        let since = format_sortable(loan.from);
         // A company may remember what was taken back.
-        for selector in loan.selectors.iter().chain(&loan.taken_back) {
+        for selector in loan.selectors.iter().chain(&loan.revoked_selectors) {
             add(
                 &selector.to_string(),
                 &since,
-                runs && !loan.taken_back.contains(selector),
+                runs && !loan.revoked_selectors.contains(selector),
                 KnownBy::Peer,
             );
         }
@@ -339,7 +344,12 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
         }
     }
 
-    found.retain(|hold| hold.sure || !denied.iter().any(|what| things::answers(&hold.what, what)));
+    found.retain(|hold| {
+        hold.sure
+            || !denied
+                .iter()
+                .any(|what| data_categories::matches_query(&hold.what, what))
+    });
     found
         .into_iter()
         .sorted_by_cached_key(|hold| !hold.sure)

@@ -7,16 +7,16 @@ use std::collections::HashMap;
 use allod_api::{ImportSenders, ImportedJson};
 use allod_app::{
     books::books,
-    imports::routes::{Writing, whole_id},
+    imports::routes::{ImportWriter, parse_import_id},
     server::{
         Api, Reply, bad_parameter,
-        input::{path, read_kind},
+        input::{parse_kind, parse_path},
     },
 };
 use allod_finance::Books;
 use allod_formats::{
-    import::mail::{Sender, key, label},
-    json::untyped_scalar,
+    import::mail::{Sender, first_label, name_key},
+    json::infer_scalar,
 };
 use allod_messages::letter_format::is_email;
 use allod_protocol::{
@@ -52,9 +52,9 @@ const FIELDS: [&str; 12] = [
 
 /// Whether the user took this sender off the list.
 pub fn is_removed(books: &Books, sender: &Sender) -> bool {
-    [&sender.name, label(&sender.sender)]
+    [&sender.name, first_label(&sender.sender)]
         .iter()
-        .any(|name| books.corrections.is_removed(&key(name)))
+        .any(|name| books.corrections.is_removed(&name_key(name)))
 }
 
 pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<ImportedJson> {
@@ -67,7 +67,10 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
         .map(|known| (known.sender.clone(), known))
         .collect();
     let own = match api
-        .output(command::Get::new(vec![path("contact/me/email")?], None))
+        .output(command::Get::new(
+            vec![parse_path("contact/me/email")?],
+            None,
+        ))
         .await
     {
         Ok(fields) => fields
@@ -109,12 +112,12 @@ pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<Import
         }
     }
 
-    let import = request.import.map(whole_id).transpose()?;
-    let writing = Writing {
+    let import = request.import.map(parse_import_id).transpose()?;
+    let writing = ImportWriter {
         name: request.name,
         import,
         dry_run: request.dry_run,
-        yes: false,
+        may_change_lent: false,
     };
     let mut imported = writing
         .write(&api, "mail", None, items.into_iter().collect())
@@ -131,7 +134,7 @@ fn item(sender: Sender) -> Reply<ImportItem> {
         None
     };
     let record = RecordPath {
-        kind: read_kind("company")?,
+        kind: parse_kind("company")?,
         id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))?,
     };
     let members = json!(sender);
@@ -142,7 +145,7 @@ fn item(sender: Sender) -> Reply<ImportItem> {
         .filter_map(|name| {
             Some((
                 FieldName::parse(name).ok()?,
-                Value::Scalar(untyped_scalar(&members[name])?),
+                Value::Scalar(infer_scalar(&members[name])?),
             ))
         });
     Ok(ImportItem::new(record, fields.collect()))

@@ -8,7 +8,7 @@ use std::{
 use allod_api::{ContractPriceJson, PaidJson, PayeeGuessJson};
 use allod_finance::{Books, Payment};
 use allod_formats::{
-    import::mail::{key, short_key},
+    import::mail::{name_key, short_name_key},
     payee,
     payee::{Payee, means::Means},
 };
@@ -46,7 +46,7 @@ impl PayeeSummary {
         let mut all: HashMap<&str, PayeeCounts<'_>> = HashMap::new();
         let lists = [
             (&books.payments, true, true),
-            (&books.left_out, false, true),
+            (&books.excluded, false, true),
             (&books.income, false, false),
             (&books.refunds, false, false),
         ];
@@ -117,7 +117,7 @@ impl PayeeSummary {
             if let Some(run) = runs.get(&Means::Salary) {
                 let paid = paid.get_or_insert_with(|| first_paid(payee, run.first));
                 paid.salaries = run.payments;
-                paid.widen(noon(run.first), noon(run.last));
+                paid.extend_period(noon(run.first), noon(run.last));
             }
             if let Some(paid) = &mut paid {
                 let has_till = counted
@@ -145,7 +145,7 @@ impl PayeeSummary {
         if let Some(paid) = &mut paid {
             let said = books
                 .corrections
-                .about_payee(payee)
+                .find_by_payee(payee)
                 .and_then(|said| said.is_contract);
             paid.contract = said.unwrap_or(is_bound || !contracts.is_empty());
         }
@@ -163,7 +163,7 @@ impl PayeeSummary {
             contracts,
             currencies,
         };
-        let keys = [key(&payee.name), short_key(&payee.name)];
+        let keys = [name_key(&payee.name), short_name_key(&payee.name)];
 
         Self {
             payee: Arc::clone(payee),

@@ -33,7 +33,7 @@ struct Cache {
 
 /// All relationships, by petname.
 pub async fn peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
-    let shared = books.derived(|_| Mutex::<Cache>::default());
+    let shared = books.get_or_derive(|_| Mutex::<Cache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
     Ok(cache
@@ -46,7 +46,7 @@ pub async fn peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
 
 /// All grants that the person gave, in any state.
 pub async fn loans(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
-    let shared = books.derived(|_| Mutex::<Cache>::default());
+    let shared = books.get_or_derive(|_| Mutex::<Cache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
     if cache.loans.is_none() {
@@ -56,7 +56,7 @@ pub async fn loans(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
             .values()
             .map(|peer| (&peer.peer, peer.id))
             .collect();
-        let loans = peers::loans(api, None)
+        let loans = peers::load_given_grants(api, None)
             .await?
             .into_iter()
             .filter_map(|loan| Some((*ids.get(&loan.peer)?, loan)));
@@ -75,7 +75,7 @@ pub async fn loans(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
 impl Cache {
     /// The revision moves last, so that work which fails or is cancelled is done again.
     async fn refresh(&mut self, api: &Api) -> Reply<()> {
-        let (revision, touched) = api.event_buffer().changes.touched_after(self.revision);
+        let (revision, touched) = api.event_buffer().changes.touched_since(self.revision);
         match touched {
             Some(touched) => {
                 for id in touched {
@@ -97,7 +97,7 @@ impl Cache {
         let peer = api.find(command::Peer { name: id.long() }).await?;
         match (&mut self.loans, &peer) {
             (Some(loans), Some(_)) => {
-                drop(loans.insert(id, peers::loans(api, Some(id.long())).await?))
+                drop(loans.insert(id, peers::load_given_grants(api, Some(id.long())).await?))
             }
             (Some(loans), None) => drop(loans.remove(&id)),
             (None, _) => {}

@@ -17,11 +17,11 @@ use allod_app::{
 use allod_core::failure::NodeRefusal;
 use allod_finance::{
     Books,
-    corrections::{Change, Correction, Corrections, Said},
+    corrections::{Change, CorrectedCompany, Correction, Corrections},
 };
-pub use allod_formats::import::mail::short_key;
+pub use allod_formats::import::mail::short_name_key;
 use allod_formats::{
-    import::mail::{Sender, key, label},
+    import::mail::{Sender, first_label, name_key},
     payee::brands,
 };
 use allod_protocol::step::{
@@ -71,7 +71,7 @@ impl CachedSources {
             revision,
             typed,
             senders,
-            payees: books.derived(PayeeSummary::all),
+            payees: books.get_or_derive(PayeeSummary::all),
         }))
     }
 }
@@ -84,7 +84,7 @@ impl Sources {
     pub async fn without_peers(api: &Api) -> Reply<Self> {
         let books = books(api).await?;
         let revision = with_index(api, |index| index.revision("company")).await?;
-        let shared = books.derived(|_| Mutex::<Option<Arc<CachedSources>>>::default());
+        let shared = books.get_or_derive(|_| Mutex::<Option<Arc<CachedSources>>>::default());
         let mut cached = shared.lock().await;
         let known = match cached.take().filter(|known| known.revision == revision) {
             Some(known) => known,
@@ -183,7 +183,7 @@ impl Register {
     pub fn join(Sources { known, peers, .. }: &Sources, corrections: &Corrections) -> Self {
         let mut register = Self::default();
         corrections
-            .joined()
+            .renamed_or_merged()
             .for_each(|said| register.add_joined(said));
         peers
             .iter()
@@ -205,7 +205,7 @@ impl Register {
             let entry = &mut register.entries[place];
             let is_removed = || {
                 corrections
-                    .about_payee(&tally.payee)
+                    .find_by_payee(&tally.payee)
                     .is_some_and(|said| said.is_removed)
             };
             entry.is_aside |= known.is_none() && (tally.paid.is_none() || is_removed());
@@ -236,7 +236,7 @@ impl Register {
 
             let mut peers = register
                 .petnames
-                .get(&key(&entry.name))
+                .get(&name_key(&entry.name))
                 .into_iter()
                 .flatten();
             let is_shared = !entry.keys.is_empty() && peers.any(|(other, _)| *other != place);
@@ -247,26 +247,27 @@ impl Register {
         register
     }
 
-    fn add_joined(&mut self, said: &Said) {
+    fn add_joined(&mut self, said: &CorrectedCompany) {
         let place = self.entry(None, &said.name, &said.keys);
         self.relationships
             .extend(said.peers.iter().map(|id| (id.clone(), place)));
         let entry = &mut self.entries[place];
-        entry.name = said.shown().unwrap_or_default().to_owned();
+        entry.name = said.display_name().unwrap_or_default().to_owned();
         entry.joined = Some(said.clone());
     }
 
     fn add_peer(&mut self, peer: PeerView, corrections: &Corrections) {
         let id = peer.id.long();
 
-        let was_removed = |one: &&Correction| one.at.is_none() && one.change == Change::NoCompany;
+        let was_removed =
+            |one: &&Correction| one.made_at.is_none() && one.change == Change::NoCompany;
         let place = self.entry(self.relationships.get(&id).copied(), &peer.peer, &[]);
         self.relationships.insert(id.clone(), place);
         let is_shown = match peer.state {
             PeerState::Pending => false,
             PeerState::Closed => {
                 // Older homes took a peer off the list by its name.
-                let name = key(&peer.peer);
+                let name = name_key(&peer.peer);
                 !corrections.is_removed(&id)
                     && !corrections
                         .all()
@@ -277,11 +278,11 @@ impl Register {
             _ => true,
         };
         self.petnames
-            .entry(key(&peer.peer))
+            .entry(name_key(&peer.peer))
             .or_default()
             .push((place, id));
         let entry = &mut self.entries[place];
-        entry.is_listed |= is_shown && peer.kind == Some(NodeKind::Vendor);
+        entry.is_listed |= is_shown && peer.kind == Some(NodeKind::Company);
         entry.is_in_sight |= is_shown;
         entry.peers.push(peer);
     }
@@ -294,7 +295,7 @@ impl Register {
                 let name = record
                     .text("name")
                     .unwrap_or_else(|| record.path.trim_start_matches("company/").to_owned());
-                let keys = [key(&name)];
+                let keys = [name_key(&name)];
                 Some(self.entry(self.place(&keys), &name, &keys))
             }
         };
@@ -310,14 +311,14 @@ impl Register {
         let brand = if is_mailbox {
             None
         } else {
-            brands::by_domain(&sender.sender)
+            brands::find_by_domain(&sender.sender)
         }
         .map(|brand| brand.name);
         let mut name = brand.unwrap_or(&sender.name).to_owned();
-        let mut place = self.place(&[key(brand.unwrap_or(label(&sender.sender)))]);
+        let mut place = self.place(&[name_key(brand.unwrap_or(first_label(&sender.sender)))]);
 
         if place.is_none() {
-            place = self.place(&[key(&name)]);
+            place = self.place(&[name_key(&name)]);
             // Anybody can open a mailbox under the name of a company that writes from its own
             // domain.
             let has_domain = || place.is_some_and(|place| !self.entries[place].senders.is_empty());
@@ -327,8 +328,12 @@ impl Register {
             }
         }
 
-        let mut keys = vec![key(&name), key(label(&sender.sender)), key(&sender.sender)];
-        keys.extend(brand.map(|_| key(&sender.name)));
+        let mut keys = vec![
+            name_key(&name),
+            name_key(first_label(&sender.sender)),
+            name_key(&sender.sender),
+        ];
+        keys.extend(brand.map(|_| name_key(&sender.name)));
         let place = place.or_else(|| self.place(&keys));
 
         // A company that gets letters could send mail under another's name, and so receive that
@@ -337,9 +342,9 @@ impl Register {
             .map(|place| &self.entries[place])
             .filter(|entry| entry.is_vouched_for())
         {
-            let own = key(&entry.first_name);
+            let own = name_key(&entry.first_name);
             keys.retain(|key| {
-                own.contains(key) || *key == self::key(&sender.sender) && key.starts_with(&own)
+                own.contains(key) || *key == self::name_key(&sender.sender) && key.starts_with(&own)
             });
         }
 
@@ -388,7 +393,7 @@ impl Register {
     /// The entry that has this id or else this name, whatever peers call themselves. It is for what
     /// is said about payments, which never reaches a peer.
     pub fn payee(&self, who: &str) -> Option<&Entry> {
-        let place = self.place(&[key(who.strip_prefix(ID_PREFIX).unwrap_or(who))]);
+        let place = self.place(&[name_key(who.strip_prefix(ID_PREFIX).unwrap_or(who))]);
         place
             .map(|place| &self.entries[place])
             .or_else(|| self.sender(&who.to_lowercase()))
@@ -451,7 +456,7 @@ impl Register {
     fn by_id(&self, who: &str) -> Option<Vec<Fit>> {
         if let Some(name) = who.strip_prefix(ID_PREFIX) {
             return Some(
-                self.found(&key(name))
+                self.found(&name_key(name))
                     .map(|place| (place, None))
                     .into_iter()
                     .collect(),
@@ -474,7 +479,7 @@ impl Register {
             .get(&name.to_lowercase())
             .copied()
             .filter(|place| self.is_found(*place));
-        by_domain.or_else(|| self.found(&key(name)))
+        by_domain.or_else(|| self.found(&name_key(name)))
     }
 
     fn found(&self, key: &str) -> Option<usize> {
@@ -490,7 +495,11 @@ impl Register {
 
     /// Returns the company with this name, followed by the peers with it.
     fn by_name(&self, who: &str) -> Vec<Fit> {
-        let mut peers = self.petnames.get(&key(who)).cloned().unwrap_or_default();
+        let mut peers = self
+            .petnames
+            .get(&name_key(who))
+            .cloned()
+            .unwrap_or_default();
         // A peer that was taken off the list is found only by its id.
         peers.retain(|(place, _)| {
             let entry = &self.entries[*place];
@@ -514,7 +523,7 @@ impl Register {
         // A peer called "Ondelle SAS" could otherwise pass for the company Ondelle.
         let mut named = self.named(who);
         if named.is_none() && !peers.is_empty() {
-            named = self.found(&short_key(who));
+            named = self.found(&short_name_key(who));
         }
 
         if let Some(company) = named {

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use allod_api::{
     AddCompany, CompanyJson, DiscoverCompanies, Items, ListCompanies, NoteCompany, ShowCompany,
-    things,
+    data_categories,
 };
 use allod_app::server::{
-    Api, Reply, Routes, read_optional_time,
-    rows::{Row, fingerprint},
+    Api, Reply, Routes, parse_optional_timestamp,
+    rows::{SingletonRow, short_digest},
 };
-use allod_formats::{import::mail::key, time_text::known_time};
+use allod_formats::{import::mail::name_key, time_text::format_sortable};
 use allod_messages::{letter_format::is_email, plain_lines};
 use allod_protocol::model::{
     codec::Coded,
@@ -59,7 +59,7 @@ pub fn routes() -> Routes {
 }
 
 async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<CompanyJson>> {
-    Ok(Items::all(match request.has {
+    Ok(Items::single_page(match request.has {
         Some(what) => lookup::having(&api, &what).await?,
         None if request.brief => lookup::without_allod(&api).await?,
         None => lookup::described(&api, &Register::read(&api).await?.listed()).await?,
@@ -110,17 +110,18 @@ async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
 async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let entry = Register::find(&api, &request.who).await?;
-    let since = read_optional_time(&request.since)?.map_or_else(|| now(&api), known_time);
+    let since =
+        parse_optional_timestamp(&request.since)?.map_or_else(|| now(&api), format_sortable);
     let mut notes = entry.noted().map(StoredRecord::notes).unwrap_or_default();
     for what in &request.what {
         let what = words(what, "thing")?;
-        let what = if things::is_path(&what) {
+        let what = if data_categories::is_path(&what) {
             &what
         } else {
-            things::thing(&what)
+            data_categories::category_of(&what)
         };
         if request.not {
-            notes.retain(|noted, _| !things::answers(noted, what));
+            notes.retain(|noted, _| !data_categories::matches_query(noted, what));
             notes.insert(what.to_owned(), None);
         } else {
             notes
@@ -149,7 +150,7 @@ struct Discovered(BTreeSet<u64>);
 
 impl Coded for Discovered {}
 
-impl Row for Discovered {
+impl SingletonRow for Discovered {
     const NAME: &'static str = "discovered";
 }
 
@@ -159,7 +160,7 @@ async fn companies_discover(api: Api, _: DiscoverCompanies) -> Reply<Items<Compa
     let mut companies = lookup::described(&api, &entries).await?;
     let listed = entries
         .iter()
-        .map(|entry| fingerprint(key(&entry.name).as_bytes()))
+        .map(|entry| short_digest(name_key(&entry.name).as_bytes()))
         .take(DISCOVERED_MAX)
         .collect();
     let before = api.change_row(move |row| *row = Discovered(listed)).await?;
@@ -168,11 +169,11 @@ async fn companies_discover(api: Api, _: DiscoverCompanies) -> Reply<Items<Compa
         !entry
             .keys
             .iter()
-            .any(|key| before.0.contains(&fingerprint(key.as_bytes())))
+            .any(|key| before.0.contains(&short_digest(key.as_bytes())))
     });
     let new: BTreeSet<&String> = entries.iter().map(|entry| &entry.name).collect();
     companies
         .iter_mut()
         .for_each(|company| company.new = Some(new.contains(&company.who.company)));
-    Ok(Items::all(companies))
+    Ok(Items::single_page(companies))
 }

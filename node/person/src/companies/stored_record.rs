@@ -11,15 +11,15 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_api::addressee;
+use allod_api::addressee_id;
 use allod_app::server::{
     Api, Reply,
-    input::{field_path, path, read_kind},
+    input::{parse_field_path, parse_kind, parse_path},
 };
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_finance::corrections::MARKS;
+use allod_finance::corrections::MARKER_FIELDS;
 use allod_formats::{
-    import::mail::{Sender, key},
+    import::mail::{Sender, name_key},
     json,
     text::plain,
 };
@@ -46,7 +46,7 @@ pub struct StoredRecord {
 
 impl StoredRecord {
     pub async fn all(api: &Api, kind: &str) -> Reply<Vec<Self>> {
-        let kind = read_kind(kind)?;
+        let kind = parse_kind(kind)?;
         let records = api
             .list_all(|page| view::Export {
                 kind: Some(kind.clone()),
@@ -111,13 +111,15 @@ impl StoredRecord {
     }
 
     pub fn is_correction(&self) -> bool {
-        MARKS.iter().any(|mark| self.fields.contains_key(*mark))
+        MARKER_FIELDS
+            .iter()
+            .any(|mark| self.fields.contains_key(*mark))
     }
 
     /// The id of the company to which a stored letter is written.
     pub fn addressee(&self) -> String {
         let [id, name] = ["company", "who"].map(|field| self.text(field).unwrap_or_default());
-        addressee(&id, &name)
+        addressee_id(&id, &name)
     }
 }
 
@@ -132,7 +134,7 @@ pub fn bad_detail(what: &str) -> Failure {
 /// Validates a name or a note.
 pub fn words(text: &str, what: &str) -> Reply<String> {
     let text = plain(text).trim().to_owned();
-    if key(&text).is_empty() || text.chars().count() > WORDS_MAX {
+    if name_key(&text).is_empty() || text.chars().count() > WORDS_MAX {
         Err(bad_detail(what))
     } else {
         Ok(text)
@@ -140,18 +142,18 @@ pub fn words(text: &str, what: &str) -> Reply<String> {
 }
 
 pub fn now(api: &Api) -> String {
-    allod_formats::time_text::known_time(api.now())
+    allod_formats::time_text::format_sortable(api.now())
 }
 
 /// Writes these fields of a record in one step.
 pub async fn set(api: &Api, record: &str, fields: Vec<(&str, Value)>) -> Reply<()> {
     let mut items = Vec::new();
     for (name, value) in fields {
-        let path = field_path(&format!("{record}/{name}"))?;
+        let path = parse_field_path(&format!("{record}/{name}"))?;
         items.push(SetItem {
             path,
-            explicit: Some(value.kind_of()),
-            schema: None,
+            explicit_type: Some(value.value_type()),
+            schema_type: None,
             input: Input::Typed(value),
         });
     }
@@ -168,7 +170,11 @@ pub async fn set(api: &Api, record: &str, fields: Vec<(&str, Value)>) -> Reply<(
 
 /// Removes a record or a field.
 pub async fn remove(api: &Api, at: &str) -> Reply<()> {
-    api.run(command::Remove { path: path(at)? }).await.map(drop)
+    api.run(command::Remove {
+        path: parse_path(at)?,
+    })
+    .await
+    .map(drop)
 }
 
 #[derive(Default)]
@@ -176,5 +182,7 @@ struct RegisterLock(Arc<Mutex<()>>);
 
 /// Serializes changes, since each one reads the register before it writes.
 pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
-    Arc::clone(&api.kept::<RegisterLock>().0).lock_owned().await
+    Arc::clone(&api.state::<RegisterLock>().0)
+        .lock_owned()
+        .await
 }

@@ -42,7 +42,7 @@ fn largest(books: &Books) -> UnknownPayeesJson {
     let mut unknown: HashMap<(&str, &str), UncategorizedPayee<'_>> = HashMap::new();
     for (payment, amount) in books.spending() {
         let (count, sum) = spent.entry(&payment.currency).or_default();
-        *count += u64::from(!payment.is_foreign);
+        *count += u64::from(!payment.is_from_company);
         *sum += amount;
         let is_unknown = payment.is_guessed && [OTHER, TRANSFERS].contains(&payment.category);
         let Some(payee) = payment.payee.as_deref() else {
@@ -78,8 +78,8 @@ fn largest(books: &Books) -> UnknownPayeesJson {
     let is_left = |payee| {
         books
             .corrections
-            .about_payee(payee)
-            .is_some_and(|said| said.is_left)
+            .find_by_payee(payee)
+            .is_some_and(|said| said.is_skipped)
     };
     let asked = unknown
         .into_iter()
@@ -114,7 +114,7 @@ fn largest(books: &Books) -> UnknownPayeesJson {
 
 pub async fn unknown_payees(api: Api, _: ListUnknownPayees) -> Reply<UnknownPayeesJson> {
     Ok(UnknownPayeesJson::clone(
-        &books(&api).await?.derived(largest),
+        &books(&api).await?.get_or_derive(largest),
     ))
 }
 
@@ -127,7 +127,7 @@ pub async fn unknown_payees_answer(
     let register = sources.join();
     let correction = |answer: &UnknownAnswer| {
         let change = if answer.category == LEAVE {
-            Change::Leave
+            Change::Skip
         } else {
             Change::Category(category(&answer.category)?)
         };
@@ -144,7 +144,7 @@ pub async fn unknown_payees_answer(
         .iter()
         .map(correction)
         .collect::<Reply<_>>()?;
-    Ok(Items::all(
+    Ok(Items::single_page(
         store(&api, &sources.books.corrections, corrections).await?,
     ))
 }

@@ -8,11 +8,11 @@ use allod_api::{
 };
 use allod_app::server::{
     Api, Reply,
-    rows::{Row, fingerprint},
+    rows::{SingletonRow, short_digest},
 };
 use allod_core::{computer::web::post_one_click, failure::NodeRefusal, http_client::WebError};
 use allod_formats::{import::mail::Sender, time_text::parse_rfc3339};
-use allod_messages::imports::offered_by;
+use allod_messages::imports::unsubscribe_site;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -35,7 +35,7 @@ struct Unsubscribed(BTreeMap<u64, Timestamp>);
 
 impl Coded for Unsubscribed {}
 
-impl Row for Unsubscribed {
+impl SingletonRow for Unsubscribed {
     const NAME: &'static str = "unsubscribed";
 }
 
@@ -55,7 +55,7 @@ pub async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<Unsu
     let mut offers: Vec<_> = entry
         .senders
         .iter()
-        .filter_map(|one| Some((one, offered_by(one)?)))
+        .filter_map(|one| Some((one, unsubscribe_site(one)?)))
         .collect();
     let is_agreed = |list: &MailingListJson| !request.dry_run && request.hosts.contains(&list.host);
     let mut state = if offers.is_empty() {
@@ -92,7 +92,7 @@ async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Reply<(
     post_one_click(&sender.unsubscribe, ANSWER_WITHIN)
         .await
         .map_err(refusal)?;
-    let sender = fingerprint(sender.sender.as_bytes());
+    let sender = short_digest(sender.sender.as_bytes());
     let now = api.now();
     api.change_row(move |row: &mut Unsubscribed| row.add(sender, now))
         .await
@@ -103,10 +103,10 @@ pub async fn companies_unsubscribed(
     api: Api,
     _: ListUnsubscribed,
 ) -> Reply<Items<UnsubscribedJson>> {
-    let Unsubscribed(left) = api.row().await?;
+    let Unsubscribed(left) = api.load_row().await?;
     let mut all = Vec::new();
     if left.is_empty() {
-        return Ok(Items::all(all));
+        return Ok(Items::single_page(all));
     }
 
     let mut objections = StoredRecord::all(&api, "request").await?;
@@ -118,7 +118,7 @@ pub async fn companies_unsubscribed(
     let objected_to = Vec::from_iter(objections.iter().map(StoredRecord::addressee));
     for entry in Sources::without_peers(&api).await?.join().listed() {
         for sender in &entry.senders {
-            let Some(at) = left.get(&fingerprint(sender.sender.as_bytes())) else {
+            let Some(at) = left.get(&short_digest(sender.sender.as_bytes())) else {
                 continue;
             };
 
@@ -133,5 +133,5 @@ pub async fn companies_unsubscribed(
             });
         }
     }
-    Ok(Items::all(all))
+    Ok(Items::single_page(all))
 }

@@ -8,7 +8,7 @@ use allod_app::{
     server::{Api, Reply},
 };
 use allod_finance::{Books, contracts::Contract};
-use allod_messages::insights::{contract_json, figures::label, written};
+use allod_messages::insights::{contract_json, decimal_text, figures::payment_label};
 use allod_search::Index;
 use itertools::Itertools;
 
@@ -30,7 +30,7 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
         sure: one.is_sure,
         debit: one.debit(books).map(|paid| LateDebitJson {
             date: paid.day.to_string(),
-            amount: written(paid.amount),
+            amount: decimal_text(paid.amount),
             currency: paid.currency.to_string(),
         }),
     };
@@ -115,7 +115,8 @@ fn guessed_names(books: &Books, labels: &Labels) -> HashMap<usize, String> {
 
 /// The bank's label of the payment in this record.
 pub fn label_of(index: &Index, record: &str) -> String {
-    label(
-        ["counterparty", "description"].map(|field| index.text(record, field).unwrap_or_default()),
+    payment_label(
+        ["counterparty", "description"]
+            .map(|field| index.field_text(record, field).unwrap_or_default()),
     )
 }

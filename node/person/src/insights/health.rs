@@ -10,10 +10,10 @@ use allod_app::{
 };
 use allod_finance::{
     row::Row,
-    sums::{Step, Total, Totals},
+    sums::{PeriodLength, Total, Totals},
 };
 use allod_formats::import::health::{Device, KIND};
-use allod_messages::insights::figures::plausible;
+use allod_messages::insights::figures::parse_plausible;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -26,7 +26,7 @@ pub async fn means(
     api: &Api,
     of: &str,
     days: RangeInclusive<Date>,
-    step: Step,
+    step: PeriodLength,
 ) -> Reply<Vec<Total<'static>>> {
     let (kind, measure, unit) = match of {
         "sleep" => ("sleep", "sleep", "h"),
@@ -36,7 +36,7 @@ pub async fn means(
     let figures = with_index(api, move |index| {
         // Of several records of a day, the best source counts alone.
         let mut best: BTreeMap<Date, (Rank, &str, Decimal)> = BTreeMap::new();
-        index.each(kind, &mut |row| {
+        index.for_each_row(kind, &mut |row| {
             let day = row
                 .text("date")
                 .parse::<Date>()
@@ -48,8 +48,8 @@ pub async fn means(
 
             let ranked = (
                 group == IN_BED,
-                Device::named(row.label("device")),
-                row.label("source").to_owned(),
+                Device::from_name(row.short_text("device")),
+                row.short_text("source").to_owned(),
             );
             if best.get(&day).is_none_or(|(known, ..)| ranked < *known) {
                 best.insert(day, (ranked, group, value));
@@ -59,7 +59,9 @@ pub async fn means(
     });
     let mut totals = Totals::default();
     for (day, (_, group, value)) in figures.await? {
-        totals.of(step.around(day), unit, group).add(value);
+        totals
+            .entry(step.period_containing(day), unit, group)
+            .add(value);
     }
 
     let mean = |sum: Total<'static>| Total {
@@ -71,7 +73,7 @@ pub async fn means(
 
 /// A record's figure for a measure, with its group.
 fn figure(row: &Row, measure: &'static str, unit: &str) -> Option<(&'static str, Decimal)> {
-    let of = |group, field| Some((group, plausible(row.label(field))?));
+    let of = |group, field| Some((group, parse_plausible(row.short_text(field))?));
     match measure {
         "sleep" => of(measure, "hours_asleep").or_else(|| of(IN_BED, "hours_in_bed")),
         _ if row.text("measure") == measure && row.text("unit") == unit => of(measure, "mean"),

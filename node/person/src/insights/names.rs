@@ -8,7 +8,7 @@ use std::collections::HashMap;
 use allod_api::CONTRACT_NAME_MAX;
 use allod_app::{
     index::with_index,
-    server::{Api, Reply, rows::fingerprint},
+    server::{Api, Reply, rows::short_digest},
 };
 use allod_core::failure::NodeRefusal;
 use allod_finance::{Books, contracts::Contract, days_between};
@@ -48,11 +48,11 @@ struct Given {
 async fn stored(api: &Api, books: &Books) -> Reply<Vec<Given>> {
     let rows = with_index(api, |index| {
         let mut rows = Vec::new();
-        index.each(KIND, &mut |row| {
+        index.for_each_row(KIND, &mut |row| {
             if !row.is_given() && !row.text("title").is_empty() {
                 rows.push((
                     row.id.clone(),
-                    plain(row.label("title")),
+                    plain(row.short_text("title")),
                     row.text("payments").to_owned(),
                 ));
             }
@@ -70,7 +70,7 @@ async fn stored(api: &Api, books: &Books) -> Reply<Vec<Given>> {
         for payment in contract.payments.iter().map(|at| &books.payments[*at]) {
             places.insert(
                 &*payment.record,
-                (place, days_between(payment.day, contract.last)),
+                (place, days_between(payment.day, contract.last_day)),
             );
         }
     }
@@ -153,7 +153,7 @@ pub async fn give(api: &Api, books: &Books, payment: &str, name: &str) -> Reply<
     former.retain(|one| one.contract == place);
 
     if !name.is_empty() {
-        let new = || format!("{KIND}/name-{:x}", fingerprint(payment.as_bytes()));
+        let new = || format!("{KIND}/name-{:x}", short_digest(payment.as_bytes()));
         let record = former.pop().map_or_else(new, |one| one.record);
         set(
             api,
@@ -181,7 +181,7 @@ pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
     let _lock = lock(api).await;
     let orphans = with_index(api, |index| {
         let mut names = Vec::new();
-        index.each(KIND, &mut |row| {
+        index.for_each_row(KIND, &mut |row| {
             if !row.is_given() && !row.text("payments").is_empty() {
                 names.push((
                     format!("{KIND}/{}", row.id),
@@ -189,7 +189,11 @@ pub async fn after_removal(api: &Api, kind: Option<&Kind>) -> Reply<()> {
                 ));
             }
         });
-        let is_gone = |id: &str| index.text(&format!("transaction/{id}"), "amount").is_none();
+        let is_gone = |id: &str| {
+            index
+                .field_text(&format!("transaction/{id}"), "amount")
+                .is_none()
+        };
         names.retain(|(_, payments)| payments.split(' ').all(is_gone));
         names
     });

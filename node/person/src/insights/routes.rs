@@ -12,12 +12,11 @@ use allod_app::{
 };
 use allod_core::failure::NodeRefusal;
 use allod_finance::{
-    Books,
+    Books, add_days,
     readings::Usage,
-    shifted,
-    sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total, Totals},
+    sums::{Filter, Flow, GroupBy, INCOME, PeriodLength, REFUNDS, Total, Totals},
 };
-use allod_messages::insights::written;
+use allod_messages::insights::decimal_text;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -40,7 +39,7 @@ fn sum_json(total: &Total<'_>, days: &RangeInclusive<Date>) -> SumJson {
     SumJson {
         from: total.period.0.max(*days.start()).to_string(),
         to: total.period.1.min(*days.end()).to_string(),
-        value: written(total.amount),
+        value: decimal_text(total.amount),
         unit: total.currency.to_owned(),
         group: total.group.to_owned(),
         count: total.count,
@@ -63,15 +62,15 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
         (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of")),
     };
     let step = match request.by {
-        Some(SumPeriod::Day) => Step::Day,
-        Some(SumPeriod::Month) | None => Step::Month,
-        Some(SumPeriod::Year) => Step::Year,
-        Some(SumPeriod::Whole) => Step::Whole,
+        Some(SumPeriod::Day) => PeriodLength::Day,
+        Some(SumPeriod::Month) | None => PeriodLength::Month,
+        Some(SumPeriod::Year) => PeriodLength::Year,
+        Some(SumPeriod::Whole) => PeriodLength::Whole,
     };
     let group = request.group.map(|group| match group {
-        SumGroup::Category => Group::Category,
-        SumGroup::Payee => Group::Payee,
-        SumGroup::None => Group::Nothing,
+        SumGroup::Category => GroupBy::Category,
+        SumGroup::Payee => GroupBy::Payee,
+        SumGroup::None => GroupBy::Nothing,
     });
     let days = days(request.since, request.until)?;
     let largest = request.largest;
@@ -81,19 +80,23 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
     }
 
     let books = books(&api).await?;
-    let all = |flow| Filter::of(flow, days.clone());
+    let all = |flow| Filter::new(flow, days.clone());
     let mut totals = match (is_name, of.as_str()) {
-        (false, "spend") => {
-            books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category))
-        }
-        (false, INCOME) => books.totals(&all(Flow::Income), step, group.unwrap_or(Group::Payee)),
-        (false, LEFT_OUT) => {
-            books.totals(&all(Flow::LeftOut), step, group.unwrap_or(Group::Category))
-        }
+        (false, "spend") => books.totals(
+            &all(Flow::Spending),
+            step,
+            group.unwrap_or(GroupBy::Category),
+        ),
+        (false, INCOME) => books.totals(&all(Flow::Income), step, group.unwrap_or(GroupBy::Payee)),
+        (false, LEFT_OUT) => books.totals(
+            &all(Flow::Excluded),
+            step,
+            group.unwrap_or(GroupBy::Category),
+        ),
         (false, "energy" | "steps") => measured(&books, of == "steps", &days, step),
         (_, name) => {
             let filter = Filter {
-                payees: Some(books.payees_named(name)),
+                payees: Some(books.find_payees(name)),
                 ..all(Flow::Spending)
             };
             if books
@@ -109,7 +112,7 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
             {
                 return Err(NodeRefusal::NeverPaid { name: of }.into());
             }
-            books.totals(&filter, step, group.unwrap_or(Group::Payee))
+            books.totals(&filter, step, group.unwrap_or(GroupBy::Payee))
         }
     };
 
@@ -128,7 +131,7 @@ fn measured<'b>(
     books: &'b Books,
     of_steps: bool,
     days: &RangeInclusive<Date>,
-    step: Step,
+    step: PeriodLength,
 ) -> Vec<Total<'b>> {
     let mut totals = Totals::default();
     for usage in books
@@ -138,7 +141,7 @@ fn measured<'b>(
     {
         for (day, amount) in usage.days.iter().filter(|(day, _)| days.contains(day)) {
             totals
-                .of(step.around(*day), &usage.unit, &usage.group)
+                .entry(step.period_containing(*day), &usage.unit, &usage.group)
                 .add(*amount);
         }
     }
@@ -146,7 +149,7 @@ fn measured<'b>(
 }
 
 async fn insights_contracts(api: Api, _: ListContracts) -> Reply<Items<ContractJson>> {
-    Ok(Items::all(
+    Ok(Items::single_page(
         contracts::read(&api, &*books(&api).await?).await?.0,
     ))
 }
@@ -187,8 +190,8 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
         unit: usage.unit.clone(),
         last: last.to_string(),
         days,
-        value: written(value),
-        before: written(before),
+        value: decimal_text(value),
+        before: decimal_text(before),
         sources: sources.collect(),
     })
 }
@@ -203,13 +206,13 @@ fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
         return Default::default();
     };
 
-    let days = shifted(last, -6)..=last;
+    let days = add_days(last, -6)..=last;
     let refunds = Filter {
         category: Some(REFUNDS.to_owned()),
-        ..Filter::of(Flow::LeftOut, days.clone())
+        ..Filter::new(Flow::Excluded, days.clone())
     };
-    [Filter::of(Flow::Spending, days.clone()), refunds].map(|filter| {
-        let payees = books.totals(&filter, Step::Whole, Group::Payee);
+    [Filter::new(Flow::Spending, days.clone()), refunds].map(|filter| {
+        let payees = books.totals(&filter, PeriodLength::Whole, GroupBy::Payee);
         let sum = |total: Total<'_>| {
             let paid = payees
                 .iter()
@@ -221,7 +224,7 @@ fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
         };
 
         books
-            .totals(&filter, Step::Whole, Group::Nothing)
+            .totals(&filter, PeriodLength::Whole, GroupBy::Nothing)
             .into_iter()
             .map(sum)
             .collect()

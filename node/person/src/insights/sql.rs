@@ -5,7 +5,7 @@ use std::{num::NonZeroUsize, time::Duration};
 use allod_api::{Items, QueryRowJson, RunQuery};
 use allod_app::{
     index::with_index,
-    server::{Api, Reply, Routes, bad_parameter, internal},
+    server::{Api, Reply, Routes, bad_parameter, internal_failure},
 };
 use allod_core::failure::NodeRefusal;
 use rusqlite::ErrorCode;
@@ -21,7 +21,7 @@ async fn run_query(api: Api, request: RunQuery) -> Reply<Items<QueryRowJson>> {
     let skip = after
         .map_or(Ok(0), |after| after.parse())
         .map_err(|_| bad_parameter("after", "is not a cursor"))?;
-    let query = with_index(&api, move |index| index.query(&sql)).await?;
+    let query = with_index(&api, move |index| index.prepare_query(&sql)).await?;
     let query = query.map_err(|error| NodeRefusal::Internal {
         what: format!("the index: {error}"),
     })?;
@@ -37,7 +37,10 @@ async fn run_query(api: Api, request: RunQuery) -> Reply<Items<QueryRowJson>> {
             refusal(error)
         }
     };
-    let (rows, has_more) = run.await.map_err(|_| internal("query"))?.map_err(refuse)?;
+    let (rows, has_more) = run
+        .await
+        .map_err(|_| internal_failure("query"))?
+        .map_err(refuse)?;
     let next = has_more.then(|| (skip + rows.len()).to_string());
     Ok(Items {
         items: rows.into_iter().map(QueryRowJson).collect(),

@@ -4,17 +4,17 @@ use std::{cmp::Reverse, collections::HashMap};
 
 use allod_api::{
     CancellingJson, CompanyJson, ContractKind, ContractNotice, Day, NoticeRequest, RightWord,
-    RunningJson, ShowCancelling, StepKind, addressee,
+    RunningJson, ShowCancelling, StepKind, addressee_id,
 };
 use allod_app::{
     books::books,
-    records::sender::sender,
+    records::sender::load_sender,
     server::{Api, Reply},
 };
 use allod_core::country;
 use allod_finance::{Books, Payment, contracts::Contract, days_between};
 use allod_messages::{
-    insights::written,
+    insights::decimal_text,
     letters::{contracts, refusal::LetterRefusal, standing},
 };
 use allod_protocol::step::command;
@@ -37,7 +37,7 @@ pub async fn letter_contracts(
     let company = lookup::one(&api, &who).await?;
     let books = books(&api).await?;
     let running = |contract: &Contract| RunningJson {
-        price: written(contract.price),
+        price: decimal_text(contract.price),
         currency: contract.currency.clone(),
         renews: renews(contract),
     };
@@ -46,26 +46,27 @@ pub async fn letter_contracts(
             .guess
             .category
             .as_deref()
-            .and_then(ContractKind::of_category),
-        country: country::code(&sender(&api).await?.country)
+            .and_then(ContractKind::from_category),
+        country: country::find_code(&load_sender(&api).await?.country)
             .unwrap_or_default()
             .to_owned(),
         contracts: contracts_of(&company.ids, &books)
             .into_iter()
             .map(running)
             .collect(),
-        company: company.who.for_a_contract(),
+        company: company.who.with_contract_addresses(),
         today: today(&api),
     })
 }
 
 fn contracts_of<'b>(ids: &[String], books: &'b Books) -> Vec<&'b Contract> {
-    let is_its = |contract: &&Contract| ids.contains(&addressee("", &contract.name));
+    let is_its = |contract: &&Contract| ids.contains(&addressee_id("", &contract.name));
     books.contracts.iter().filter(is_its).collect()
 }
 
 fn renews(contract: &Contract) -> Option<Day> {
-    (days_between(contract.last, contract.next) >= YEARLY_DAYS).then(|| contract.next.into())
+    (days_between(contract.last_day, contract.next_day) >= YEARLY_DAYS)
+        .then(|| contract.next_day.into())
 }
 
 /// Finds the contract among the company's payments.
@@ -90,7 +91,7 @@ pub async fn notice(
         (None, _) => {
             let prices = all
                 .iter()
-                .map(|contract| written(contract.price))
+                .map(|contract| decimal_text(contract.price))
                 .join(", ");
             return Err(LetterRefusal::WhichContract {
                 peer: company.who.company.clone(),
@@ -105,7 +106,7 @@ pub async fn notice(
         country,
         ..ContractNotice::default()
     };
-    if contracts::rule(&notice).is_some_and(|rule| rule.shorter.is_some()) {
+    if contracts::find_rule(&notice).is_some_and(|rule| rule.shorter.is_some()) {
         asked.reason.trim().clone_into(&mut notice.reason);
     }
 
@@ -124,7 +125,7 @@ fn has_purchases(contract: &Contract, books: &Books) -> bool {
         .payments
         .iter()
         .rev()
-        .take_while(|paid| days_between(paid.day, contract.last) < YEARLY_DAYS);
+        .take_while(|paid| days_between(paid.day, contract.last_day) < YEARLY_DAYS);
     let count = recent
         .filter(|paid| {
             paid.payee
@@ -135,7 +136,7 @@ fn has_purchases(contract: &Contract, books: &Books) -> bool {
 
     // A short month must not look like a purchase, so two more are allowed.
     i64::try_from(count).unwrap_or(i64::MAX)
-        > 366 / days_between(contract.last, contract.next).max(1) + 2
+        > 366 / days_between(contract.last_day, contract.next_day).max(1) + 2
 }
 
 /// A cancellation that went out, and that was neither refused nor taken back.
@@ -166,14 +167,14 @@ impl Cancellation {
             let Some(posted) = letter.last_posted(StepKind::Request) else {
                 continue;
             };
-            if !standing::on(&letter, today).state.is_void() {
+            if !standing::compute(&letter, today).state.is_void() {
                 let price = letter
                     .notice
                     .as_ref()
                     .and_then(|notice| notice.price.parse().ok());
                 let sent = posted.sent.on;
                 let last_day = standing::last_day(&letter, today);
-                let is_sure = letter.said_end().is_some();
+                let is_sure = letter.stated_end().is_some();
 
                 // A company that was taken off the list is still known by its id.
                 let id = letter.addressee();
@@ -210,7 +211,7 @@ impl Cancellation {
                 continue;
             };
 
-            let sent = Day::of(one.asked.0);
+            let sent = Day::from_timestamp(one.asked.0);
             let price = match contracts_of(&ids, books)[..] {
                 [] => None,
                 [contract] => has_purchases(contract, books).then_some(contract.price),
@@ -232,7 +233,8 @@ impl Cancellation {
     }
 
     fn is_of(&self, payee: &str, amount: Decimal) -> bool {
-        self.price.is_none_or(|price| price == amount) && self.ids.contains(&addressee("", payee))
+        self.price.is_none_or(|price| price == amount)
+            && self.ids.contains(&addressee_id("", payee))
     }
 
     /// Whether it went to the company with these ids.
@@ -242,7 +244,7 @@ impl Cancellation {
 
     pub fn ends(&self, contract: &Contract) -> bool {
         let mut prices =
-            std::iter::once(contract.price).chain(contract.rise.map(|(before, _)| before));
+            std::iter::once(contract.price).chain(contract.price_rise.map(|(before, _)| before));
         prices.any(|price| self.is_of(&contract.name, price))
     }
 

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use allod_api::{Day, Letter, LetterStep, MoveRole, Proceeding, StepKind, Who};
-use allod_app::records::sender::Sender;
+use allod_app::records::sender::LetterSender;
 use allod_messages::{
     Lang,
     letter_format::long_date,
-    letters::{contracts, law, law::LAWS, refusal::LetterRefusal, standing, wording::label},
+    letters::{contracts, law, law::LAWS, refusal::LetterRefusal, standing, wording::path_label},
 };
 use itertools::{Itertools, chain};
 
@@ -20,7 +20,7 @@ pub enum Correction {
 /// Writes one letter.
 pub struct Composer<'c> {
     proceeding: &'c Proceeding,
-    sender: &'c Sender,
+    sender: &'c LetterSender,
     company: &'c Who,
     today: Day,
     lang: Lang,
@@ -32,7 +32,7 @@ pub struct Composer<'c> {
 impl<'c> Composer<'c> {
     pub fn new(
         proceeding: &'c Proceeding,
-        sender: &'c Sender,
+        sender: &'c LetterSender,
         company: &'c Who,
         today: Day,
     ) -> Self {
@@ -42,7 +42,7 @@ impl<'c> Composer<'c> {
             .clone()
             .unwrap_or_else(|| company.company.clone());
         let facts = BTreeMap::from([("reference", proceeding.reference()), ("company", name)]);
-        let lang = Lang::of_locale(&proceeding.lang);
+        let lang = Lang::from_locale(&proceeding.lang);
         let mut new = Self {
             proceeding,
             sender,
@@ -118,14 +118,17 @@ impl<'c> Composer<'c> {
         if corrections.len() < paths.len() {
             self.add_with(
                 "paths",
-                paths.iter().map(|path| label(path, self.lang)).join(", "),
+                paths
+                    .iter()
+                    .map(|path| path_label(path, self.lang))
+                    .join(", "),
             );
         }
 
         for correction in corrections {
             match correction {
                 Correction::Value { path, value } => {
-                    self.facts.insert("name", label(path, self.lang));
+                    self.facts.insert("name", path_label(path, self.lang));
                     self.add_with("value", value.clone());
                 }
                 Correction::Moved { new, old } => {
@@ -174,7 +177,7 @@ impl<'c> Composer<'c> {
     ) -> LetterStep {
         let proceeding = self.proceeding;
         let lang = self.lang;
-        let standing = standing::on(proceeding, self.today);
+        let standing = standing::compute(proceeding, self.today);
         let is_complaint = what == StepKind::Complaint;
         if what == StepKind::Escalation {
             self.tables.splice(..0, ["escalation", "reminder"]);
@@ -198,9 +201,9 @@ impl<'c> Composer<'c> {
             ),
             (
                 "extended",
-                proceeding.last(StepKind::Extended).map(|step| step.on),
+                proceeding.last_step(StepKind::Extended).map(|step| step.on),
             ),
-            ("answered", proceeding.answer().map(|step| step.on)),
+            ("answered", proceeding.last_answer().map(|step| step.on)),
             ("reminded", sent(StepKind::Reminder).map(|step| step.on)),
             ("escalated", sent(StepKind::Escalation).map(|step| step.on)),
             ("due", Some(standing.due)),
@@ -226,7 +229,7 @@ impl<'c> Composer<'c> {
             self.add("complaint");
         }
 
-        let trouble = match proceeding.answer().map(|answer| answer.what) {
+        let trouble = match proceeding.last_answer().map(|answer| answer.what) {
             Some(StepKind::Refused) => "refused",
             Some(_) => "partly",
             None if standing.by_law => "late",
@@ -253,14 +256,15 @@ impl<'c> Composer<'c> {
         self.add_with(
             "ground",
             proceeding
-                .answer()
+                .last_answer()
                 .map(|answer| answer.ground.clone())
                 .unwrap_or_default(),
         );
 
         if trouble == "partly" && text.is_empty() {
             let named = |asked: &String| {
-                law::text(proceeding.law, lang, &["question"], asked).unwrap_or(label(asked, lang))
+                law::find_text(proceeding.law, lang, &["question"], asked)
+                    .unwrap_or(path_label(asked, lang))
             };
             self.add_with("missing", standing.missing.iter().map(named).join(", "));
         }
@@ -274,7 +278,7 @@ impl<'c> Composer<'c> {
         if !proceeding.is_about_contract() {
             self.add(if is_named { "named" } else { "unnamed" });
         }
-        if !proceeding.enclosed(usize::MAX).is_empty() {
+        if !proceeding.enclosures(usize::MAX).is_empty() {
             self.add("enclosed");
         }
         if !is_complaint {
@@ -385,7 +389,7 @@ impl<'c> Composer<'c> {
             self.proceeding.notice.is_none() && self.proceeding.move_notice().is_none();
         let foreign = cites_its_law
             && !sender.country.is_empty()
-            && law::known(&sender.country, &sender.postcode).is_none();
+            && law::find_law(&sender.country, &sender.postcode).is_none();
         LetterStep {
             on: self.today,
             foreign,
@@ -413,10 +417,10 @@ impl<'c> Composer<'c> {
             .proceeding
             .notice
             .as_ref()
-            .and_then(contracts::rule)
+            .and_then(contracts::find_rule)
             .and_then(|rule| rule.text(self.lang, key));
         let template = of_rule
-            .or_else(|| law::text(self.proceeding.law, self.lang, &self.tables, key))
+            .or_else(|| law::find_text(self.proceeding.law, self.lang, &self.tables, key))
             .unwrap_or_default();
 
         let filled = template
@@ -436,12 +440,12 @@ impl<'c> Composer<'c> {
 pub fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
     match standing::paper_ways(proceeding, place) {
         _ if !proceeding.is_about_contract() => company,
-        None => company.for_a_contract(),
+        None => company.with_contract_addresses(),
         Some(_) => Who {
             email: None,
             web: None,
             claims: Vec::new(),
-            ..company.for_a_contract()
+            ..company.with_contract_addresses()
         },
     }
 }

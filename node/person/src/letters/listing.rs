@@ -12,12 +12,12 @@ use allod_protocol::{exchanges::rights, model::refusal::Refusal, step::command::
 use super::store;
 
 pub(super) fn today(api: &Api) -> Day {
-    Day::of(api.now())
+    Day::from_timestamp(api.now())
 }
 
 pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
     unaddress_draft(&mut proceeding);
-    let standing = standing::on(&proceeding, today);
+    let standing = standing::compute(&proceeding, today);
     let sent = proceeding
         .last_posted(StepKind::Request)
         .map(|first| first.sent);
@@ -50,11 +50,11 @@ pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool
         received: sent.and_then(|sent| sent.received).map(Day::noon),
         due: standing.due.end(),
         next: Some(next).filter(|next| next.what != NextStep::Nothing),
-        extension: proceeding.last(StepKind::Extended).map(explained),
-        answer: proceeding.answer().map(explained),
+        extension: proceeding.last_step(StepKind::Extended).map(explained),
+        answer: proceeding.last_answer().map(explained),
         in_doubt: false,
         outcome: RightOutcomeJson {
-            records: proceeding.answer().map(|answer| answer.found.records),
+            records: proceeding.last_answer().map(|answer| answer.found.records),
             ..Default::default()
         },
         sent: proceeding
@@ -62,7 +62,13 @@ pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool
             .iter()
             .rfind(|mailing| mailing.outcome == MailingOutcome::Sent)
             .cloned(),
-        replies: Some(proceeding.arrived().into_iter().cloned().collect()),
+        replies: Some(
+            proceeding
+                .replies_by_arrival()
+                .into_iter()
+                .cloned()
+                .collect(),
+        ),
         letter: Some(LetterJson {
             proceeding,
             standing,
@@ -75,7 +81,7 @@ pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool
 /// Removes a guessed recipient from an unsent letter with values. Older versions of Allod wrote
 /// such letters.
 fn unaddress_draft(proceeding: &mut Proceeding) {
-    let has_values = proceeding.has_values();
+    let has_values = proceeding.reveals_personal_data();
     if let Some(step) = proceeding
         .steps
         .last_mut()
@@ -97,13 +103,13 @@ pub(super) async fn over_allod(api: &Api, ours: Option<bool>) -> Reply<Vec<Reque
         limit: usize::MAX,
         after: None,
     };
-    Ok(Items::of(api.output(rights::List { ours, page }).await?).items)
+    Ok(Items::from_listing(api.output(rights::ListRequests { ours, page }).await?).items)
 }
 
 /// One page of all requests, by letter and over Allod, oldest first.
 pub async fn list(
     api: &Api,
-    rights::List { ours, page }: rights::List,
+    rights::ListRequests { ours, page }: rights::ListRequests,
 ) -> Reply<Items<RequestJson>> {
     let letters = if ours == Some(false) {
         Vec::new()
@@ -111,7 +117,9 @@ pub async fn list(
         store::all(api, "").await?
     };
     if letters.is_empty() {
-        return Ok(Items::of(api.output(rights::List { ours, page }).await?));
+        return Ok(Items::from_listing(
+            api.output(rights::ListRequests { ours, page }).await?,
+        ));
     }
 
     let mut all = over_allod(api, ours).await?;
@@ -132,13 +140,15 @@ pub async fn list(
     }
 
     all.sort_by_key(|request| request.asked);
-    Ok(Items::of(page.of(all, |request| request.request.clone())))
+    Ok(Items::from_listing(
+        page.select(all, |request| request.request.clone()),
+    ))
 }
 
 /// The request whose id begins like this, by letter or over Allod.
 pub async fn find(api: &Api, beginning: &str) -> Reply<RequestJson> {
     let other = api
-        .output(rights::Show(beginning.to_owned()))
+        .output(rights::ShowRequest(beginning.to_owned()))
         .await
         .map(RequestJson::from);
     match (store::named(api, beginning).await?, other) {

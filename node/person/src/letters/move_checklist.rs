@@ -8,14 +8,14 @@ use std::collections::{BTreeMap, HashSet};
 use allod_api::{
     ADDRESS_PATH, CompanyJson, Day, ID_PREFIX, KnownBy, MoveRole, MoveTaskJson,
     MoveTaskState as State, MoveTick, Proceeding, RequestJson, RequestState, RightWord, StepKind,
-    things::answers,
+    data_categories::matches_query,
 };
 use allod_app::{
     books::books,
-    server::{Api, Reply, input::field_path, rows::fingerprint},
+    server::{Api, Reply, input::parse_field_path, rows::short_digest},
 };
 use allod_formats::time_text::parse_rfc3339;
-use allod_messages::{Lang, Messages, letters::moving::public_bodies, things::ME};
+use allod_messages::{Lang, Messages, fields::ME, letters::moving::public_bodies};
 use allod_protocol::{
     model::{path::FieldPath, refusal::Code, time::Timestamp},
     step::command::{GrantState, GrantView, Mode, PeerState},
@@ -44,7 +44,7 @@ pub fn written(letter: &Proceeding) -> Timestamp {
 }
 
 pub fn may_have_left(letter: &Proceeding) -> bool {
-    !letter.posted().is_empty() || letter.is_in_doubt()
+    !letter.posted_letters().is_empty() || letter.is_in_doubt()
 }
 
 /// The lines of the checklist, the most urgent first.
@@ -175,7 +175,7 @@ impl<'k> Known<'k> {
         if let Some(plan) = plan {
             written = letters(api, plan).await?;
             written.retain(|letter| {
-                may_have_left(letter) || letter.last(StepKind::Withdrawn).is_none()
+                may_have_left(letter) || letter.last_step(StepKind::Withdrawn).is_none()
             });
         }
 
@@ -188,14 +188,14 @@ impl<'k> Known<'k> {
                     && one
                         .paths
                         .iter()
-                        .any(|path| path == ME || answers(path, ADDRESS_PATH))
+                        .any(|path| path == ME || matches_query(path, ADDRESS_PATH))
             });
         }
 
         let paths = current
             .paths()
             .iter()
-            .map(|path| field_path(path))
+            .map(|path| parse_field_path(path))
             .collect::<Result<Vec<_>, _>>()?;
         let due = plan
             .filter(|plan| plan.progress == Progress::Pending)
@@ -204,7 +204,12 @@ impl<'k> Known<'k> {
         loans.retain(|loan| matches!(loan.state, GrantState::Active | GrantState::Suspended));
 
         let of_loan = |loan: &GrantView| match loan.mode {
-            _ if loan.until.is_some_and(|until| Some(Day::of(until)) < due) => State::Fixed,
+            _ if loan
+                .until
+                .is_some_and(|until| Some(Day::from_timestamp(until)) < due) =>
+            {
+                State::Fixed
+            }
             Mode::Follow | Mode::Reference if loan.state == GrantState::Suspended => State::Paused,
             Mode::Follow | Mode::Reference => State::Follows,
             _ if changed.is_some_and(|changed| loan.from >= changed) => State::Sent,
@@ -229,7 +234,7 @@ impl<'k> Known<'k> {
 
     /// The line of a company. One that was only a peer, and is forgotten, has none.
     fn company(&mut self, company: CompanyJson) -> Option<MoveTaskJson> {
-        let role = MoveRole::of(&company);
+        let role = MoveRole::guess(&company);
         let who = &company.who;
         let peer = who
             .peer
@@ -251,13 +256,13 @@ impl<'k> Known<'k> {
         let recipient = if role == MoveRole::Other {
             who.clone()
         } else {
-            who.clone().for_a_contract()
+            who.clone().with_contract_addresses()
         };
 
         let state = match (letter, lent) {
             _ if correction.is_some() => State::Sent,
             (Some(letter), _) if self.is_outdated(written(letter)) => State::Outdated,
-            (Some(letter), _) if letter.posted().is_empty() => State::Draft,
+            (Some(letter), _) if letter.posted_letters().is_empty() => State::Draft,
             (Some(_), _) => State::Sent,
             (None, Some(lent)) => lent.state,
             _ if !self.is_needed(&company, role) => State::Optional,
@@ -287,7 +292,7 @@ impl<'k> Known<'k> {
     /// Whether a contract from before the move, or the person's own note, says that it has the old
     /// address. Mail alone never does, so a stranger can't add to what there is to do.
     fn is_needed(&self, company: &CompanyJson, role: MoveRole) -> bool {
-        let after = self.plan.map(|plan| String::from(plan.day.plus(1)));
+        let after = self.plan.map(|plan| String::from(plan.day.add_days(1)));
         let is_newer = after.is_some() && company.first >= after;
         (role != MoveRole::Other && !is_newer)
             || company.holds.iter().any(|hold| hold.by == KnownBy::Typed)
@@ -310,7 +315,7 @@ impl<'k> Known<'k> {
     fn tick<'i>(&self, ids: impl IntoIterator<Item = &'i String>) -> Option<(MoveTick, Timestamp)> {
         let ticks = &self.plan?.ticks;
         ids.into_iter()
-            .find_map(|id| ticks.get(&fingerprint(id.as_bytes())))
+            .find_map(|id| ticks.get(&short_digest(id.as_bytes())))
             .copied()
     }
 
@@ -344,7 +349,7 @@ fn holding(
         let covers = |loan: &&GrantView| {
             loan.selectors
                 .iter()
-                .any(|one| one.covers(path) && !loan.taken_back.contains(one))
+                .any(|one| one.covers(path) && !loan.revoked_selectors.contains(one))
         };
         loans.iter().filter(covers).map(&of_loan).min_by_key(rank)
     };

@@ -8,12 +8,12 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use allod_api::{AddressLines, Day, FURTHER_LINES, MAIN_LINES, MoveStage, MoveTick, address_line};
 use allod_app::{
-    records::sender::{fields, name, written},
-    server::{Api, Reply, input::field_path, rows::Row},
+    records::sender::{field_name, field_text, load_fields},
+    server::{Api, Reply, input::parse_field_path, rows::SingletonRow},
 };
 use allod_messages::{
+    fields::{ME, is_of_address},
     letters::refusal::LetterRefusal,
-    things::{ME, is_of_address},
 };
 use allod_protocol::{
     model::{codec::Coded, path::Kind, refusal::Code, time::Timestamp, value::Value},
@@ -65,7 +65,7 @@ struct Stored(Option<Plan>);
 
 impl Coded for Stored {}
 
-impl Row for Stored {
+impl SingletonRow for Stored {
     const NAME: &'static str = "move";
 }
 
@@ -75,13 +75,13 @@ struct Agreed(bool);
 
 impl Coded for Agreed {}
 
-impl Row for Agreed {
+impl SingletonRow for Agreed {
     const NAME: &'static str = "move_agreed";
 }
 
 impl Plan {
     pub async fn load(api: &Api) -> Reply<Option<Self>> {
-        let Some(mut plan) = api.row::<Stored>().await?.0 else {
+        let Some(mut plan) = api.load_row::<Stored>().await?.0 else {
             return Ok(None);
         };
 
@@ -122,14 +122,14 @@ impl Plan {
             tx.put(&Key::meta(Stored::NAME), &Stored(Some(self)));
             tx.put(&Key::meta(Agreed::NAME), &Agreed(true));
             // It may replace addresses that no later removal would find here.
-            Ok(Job::reseal(tx, Key::meta(Stored::NAME).bucket())?)
+            Ok(Job::schedule_reseal(tx, Key::meta(Stored::NAME).bucket())?)
         })
         .await
     }
 
     pub async fn stage(&self, api: &Api, current: &Current) -> Reply<MoveStage> {
         Ok(match self.progress {
-            Progress::Pending if !api.row::<Agreed>().await?.0 => MoveStage::Restored,
+            Progress::Pending if !api.load_row::<Agreed>().await?.0 => MoveStage::Restored,
             Progress::Pending if current.lines != self.former => MoveStage::Edited,
             Progress::Pending => MoveStage::Waiting,
             Progress::Moved => MoveStage::Moved,
@@ -189,9 +189,9 @@ pub struct Current {
 
 impl Current {
     pub async fn read(api: &Api) -> Reply<Self> {
-        let own = fields(api, ME).await?;
+        let own = load_fields(api, ME).await?;
         let lines = lines_of(&own);
-        let mut home = lines_of(&fields(api, HOME).await?);
+        let mut home = lines_of(&load_fields(api, HOME).await?);
         if MAIN_LINES
             .iter()
             .any(|line| home.contains_key(*line) && home.get(*line) != lines.get(*line))
@@ -201,7 +201,7 @@ impl Current {
 
         let since = own
             .iter()
-            .filter(|field| MAIN_LINES.contains(&name(field)))
+            .filter(|field| MAIN_LINES.contains(&field_name(field)))
             .map(|field| field.at)
             .max();
         Ok(Self {
@@ -229,12 +229,12 @@ impl Current {
                 let is_kept =
                     (line == "country" && value == self.lines.get(line)) || value == old.get(line);
                 if !is_kept && (record == ME || !old.is_empty()) {
-                    let path = field_path(&format!("{record}/{line}"))?;
+                    let path = parse_field_path(&format!("{record}/{line}"))?;
                     let input = Input::Typed(Value::text(value.map_or("", String::as_str)));
                     items.push(SetItem {
                         path,
-                        explicit: None,
-                        schema: None,
+                        explicit_type: None,
+                        schema_type: None,
                         input,
                     });
                 }
@@ -253,7 +253,7 @@ impl Current {
 fn lines_of(record: &[FieldView]) -> AddressLines {
     let lines = record.iter().filter(|field| is_of_address(&field.path));
     lines
-        .map(|field| (name(field).to_owned(), written(field)))
+        .map(|field| (field_name(field).to_owned(), field_text(field)))
         .filter(|(_, value)| !value.is_empty())
         .collect()
 }
@@ -267,7 +267,7 @@ struct Work {
 /// The lock that is held from reading the move to storing it, so that a cancelled move can't take
 /// effect.
 pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
-    Arc::clone(&api.kept::<Work>().turn).lock_owned().await
+    Arc::clone(&api.state::<Work>().turn).lock_owned().await
 }
 
 /// Empties the move's copies of the lines that the person removed from their own details, and
@@ -279,10 +279,10 @@ async fn forget_removed(api: &Api) -> Reply<Option<Plan>> {
     };
 
     let mut plan = before.clone();
-    let own = fields(api, ME).await?;
+    let own = load_fields(api, ME).await?;
     let new = (plan.progress != Progress::Pending).then_some(&mut plan.new);
     for (line, text) in chain(&mut plan.former, new.into_iter().flatten()) {
-        if own.iter().all(|field| name(field) != line) {
+        if own.iter().all(|field| field_name(field) != line) {
             text.clear();
         }
     }
@@ -327,7 +327,7 @@ pub async fn settle(api: &Api) -> Reply<Option<Plan>> {
 /// Runs until the node stops. Without a pending move, and while the node is locked, it only waits
 /// to be woken.
 pub async fn keep_watching(api: Api) {
-    let work = api.kept::<Work>();
+    let work = api.state::<Work>();
     let watching = async {
         while !api.is_company() {
             let turn = lock(&api).await;
@@ -347,5 +347,5 @@ pub async fn keep_watching(api: Api) {
 
 /// Looks at the move now, as after unlocking.
 pub fn wake(api: &Api) {
-    api.kept::<Work>().woken.notify_one();
+    api.state::<Work>().woken.notify_one();
 }

@@ -6,7 +6,7 @@ use allod_api::{
     AddressLines, CancelMove, FURTHER_LINES, LetterStep, MAIN_LINES, MoveJson, MoveStage, PlanMove,
     Proceeding, ShowMove, StepKind, TickMove,
 };
-use allod_app::server::{Api, Reply, Routes, bad_parameter, rows::fingerprint};
+use allod_app::server::{Api, Reply, Routes, bad_parameter, rows::short_digest};
 use allod_messages::{Lang, letters::refusal::LetterRefusal, plain};
 
 use super::{
@@ -62,8 +62,8 @@ async fn shown(api: &Api, lang: &str) -> Reply<MoveJson> {
     let plan = settle(api).await?;
     let current = Current::read(api).await?;
     let mut view = summary(api, plan.as_ref(), &current).await?;
-    view.items = tasks(api, plan.as_ref(), &current, Lang::of_locale(lang)).await?;
-    if view.open().next().is_some() {
+    view.items = tasks(api, plan.as_ref(), &current, Lang::from_locale(lang)).await?;
+    if view.open_tasks().next().is_some() {
         return Ok(view);
     }
 
@@ -97,7 +97,13 @@ async fn plan_move(api: Api, request: PlanMove) -> Reply<MoveJson> {
     let current = Current::read(&api).await?;
     let plan = planned(&api, &request, before.as_ref(), &current)?;
     if request.dry_run {
-        let items = tasks(&api, Some(&plan), &current, Lang::of_locale(&request.lang)).await?;
+        let items = tasks(
+            &api,
+            Some(&plan),
+            &current,
+            Lang::from_locale(&request.lang),
+        )
+        .await?;
         let view = summary(&api, Some(&plan), &current).await?;
         return Ok(MoveJson {
             stage: MoveStage::Waiting,
@@ -131,7 +137,7 @@ fn planned(api: &Api, request: &PlanMove, before: Option<&Plan>, current: &Curre
         }
         _ => checked(&request.address, &former)?,
     };
-    let day = typed_day(&request.on, Lang::of_locale(&request.lang))?;
+    let day = typed_day(&request.on, Lang::from_locale(&request.lang))?;
     let planned_day = if is_pending {
         before.map(|plan| plan.day)
     } else {
@@ -210,7 +216,7 @@ async fn tick_move(api: Api, TickMove { who, tick, lang }: TickMove) -> Reply<Mo
         &api,
         Some(&plan),
         &Current::read(&api).await?,
-        Lang::of_locale(&lang),
+        Lang::from_locale(&lang),
     )
     .await?;
     let is_company = !all.iter().any(|task| task.id == who && task.who.is_none());
@@ -224,7 +230,7 @@ async fn tick_move(api: Api, TickMove { who, tick, lang }: TickMove) -> Reply<Mo
         who: crate::excerpt(&who),
     })?;
     for id in &ids {
-        plan.ticks.remove(&fingerprint(id.as_bytes()));
+        plan.ticks.remove(&short_digest(id.as_bytes()));
     }
 
     match tick {
@@ -237,7 +243,7 @@ async fn tick_move(api: Api, TickMove { who, tick, lang }: TickMove) -> Reply<Mo
             })
             .await?;
             plan.ticks.insert(
-                fingerprint(task.id.as_bytes()),
+                short_digest(task.id.as_bytes()),
                 (tick, api.now().max(plan.revised)),
             );
         }
@@ -275,8 +281,8 @@ async fn withdraw(api: &Api, plan: &Plan, is_meant: impl Fn(&Proceeding) -> bool
     let _turn = store::lock(api).await;
     for mut letter in letters(api, plan).await? {
         if is_meant(&letter)
-            && letter.last(StepKind::Withdrawn).is_none()
-            && letter.answer().is_none()
+            && letter.last_step(StepKind::Withdrawn).is_none()
+            && letter.last_answer().is_none()
         {
             letter.steps.push(LetterStep {
                 what: StepKind::Withdrawn,

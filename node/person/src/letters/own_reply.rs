@@ -14,14 +14,14 @@ use allod_api::{
 };
 use allod_app::{
     files::{self, StoredFile},
-    server::{Api, Reply, input::Whole},
+    server::{Api, Reply, input::BufferedBody},
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use allod_mail::Smtp;
 use allod_messages::{
     Lang,
-    letter_format::{self, Sending, long_date},
+    letter_format::{self, SendingHeaders, long_date},
     letters::{refusal::LetterRefusal, standing},
 };
 use allod_protocol::model::refusal::Refusal;
@@ -56,7 +56,7 @@ fn too_large() -> LetterRefusal {
 
 pub async fn hold_attachment(
     api: Api,
-    file: Whole,
+    file: BufferedBody,
     asked: UploadAttachment,
 ) -> Reply<AttachmentJson> {
     let bytes: &[u8] = file.as_ref();
@@ -64,9 +64,9 @@ pub async fn hold_attachment(
         return Err(too_large().into());
     }
 
-    let stored = files::put(&api, &asked.name, bytes).await?;
-    let held = api.kept::<Held>();
-    let file = files::find(&api, &stored.fingerprint)
+    let stored = files::store_file(&api, &asked.name, bytes).await?;
+    let held = api.state::<Held>();
+    let file = files::find_file(&api, &stored.fingerprint)
         .await?
         .ok_or(NodeRefusal::NoFile {})?;
 
@@ -87,14 +87,14 @@ pub async fn hold_attachment(
 
 /// Lets go of the files that were never sent. They are removed after the next unlocking.
 pub async fn forget_attachments(api: &Api) {
-    api.kept::<Held>().0.lock().await.clear();
+    api.state::<Held>().0.lock().await.clear();
 }
 
 async fn attachments(api: &Api, fingerprints: &[String]) -> Reply<Vec<AttachmentJson>> {
     let mut all = Vec::new();
     let mut size_bytes = 0;
     for fingerprint in fingerprints.iter().unique() {
-        let file = files::find(api, fingerprint)
+        let file = files::find_file(api, fingerprint)
             .await?
             .ok_or(LetterRefusal::FileGone {})?;
         size_bytes += file.size_bytes;
@@ -122,26 +122,30 @@ impl<'p> Origin<'p> {
     /// The last letter to the sender of a confirmed mail or to a colleague, or else the last one to
     /// the company.
     fn of(proceeding: &'p Proceeding, confirmed: Option<&LetterReply>) -> Option<Self> {
-        proceeding.posted().into_iter().rev().find_map(|posted| {
-            let is_its = |one: &&Mailing| {
-                one.letter == posted.place as u64 && one.outcome != MailingOutcome::Refused
-            };
-            let mailing = proceeding.mailings.iter().rfind(is_its);
-            let origin = Self {
-                place: posted.place,
-                letter: posted.written.letter.as_ref()?,
-                mailing,
-            };
+        proceeding
+            .posted_letters()
+            .into_iter()
+            .rev()
+            .find_map(|posted| {
+                let is_its = |one: &&Mailing| {
+                    one.letter == posted.index as u64 && one.outcome != MailingOutcome::Refused
+                };
+                let mailing = proceeding.mailings.iter().rfind(is_its);
+                let origin = Self {
+                    place: posted.index,
+                    letter: posted.written.letter.as_ref()?,
+                    mailing,
+                };
 
-            let fits = match confirmed {
-                Some(mail) => {
-                    let own = Vec::from_iter(mailing.map(|mailing| mailing.from.clone()));
-                    speaks_for(&mail.from, &origin.address(), &own)
-                }
-                None => posted.written.what != StepKind::Complaint,
-            };
-            fits.then_some(origin)
-        })
+                let fits = match confirmed {
+                    Some(mail) => {
+                        let own = Vec::from_iter(mailing.map(|mailing| mailing.from.clone()));
+                        speaks_for(&mail.from, &origin.address(), &own)
+                    }
+                    None => posted.written.what != StepKind::Complaint,
+                };
+                fits.then_some(origin)
+            })
     }
 
     fn address(&self) -> String {
@@ -249,10 +253,10 @@ async fn compose(
         .proceeding;
     let id = proceeding.reference();
     let answered = proceeding
-        .reply(&draft.reply)
+        .find_reply(&draft.reply)
         .filter(|mail| mail.may_answer());
 
-    if proceeding.last(StepKind::Withdrawn).is_some() {
+    if proceeding.last_step(StepKind::Withdrawn).is_some() {
         return Err(Refusal::CaseIsOver {
             id,
             verb: "rights".to_owned(),
@@ -287,7 +291,7 @@ async fn compose(
     let letter = Letter {
         from: vec![origin.letter.name.clone()],
         email,
-        dated: long_date(today(api).0, Lang::of_locale(&origin.letter.lang)),
+        dated: long_date(today(api).0, Lang::from_locale(&origin.letter.lang)),
         subject: subject(
             confirmed.map_or(&origin.letter.subject, |mail| &mail.subject),
             &id,
@@ -310,13 +314,13 @@ async fn compose(
         from,
         fingerprint: String::new(),
     };
-    shown.fingerprint = fingerprint(&shown, proceeding.written_back().count());
+    shown.fingerprint = fingerprint(&shown, proceeding.sent_own_replies().count());
     Ok((proceeding, shown))
 }
 
 /// The index of the next reply. It replaces one that never left.
 fn free_place(proceeding: &Proceeding) -> Result<usize, LetterRefusal> {
-    let place = proceeding.written_back().count();
+    let place = proceeding.sent_own_replies().count();
     if place < OWN_REPLIES_MAX {
         Ok(place)
     } else {
@@ -335,7 +339,7 @@ pub async fn preview_reply(
 
 pub async fn send_reply(api: Api, asked: SendReply) -> Reply<MailedRequestJson> {
     // A caller that hangs up must not leave the outcome unknown.
-    api.to_its_end(|api| async move { send(&api, asked).await })
+    api.run_to_completion(|api| async move { send(&api, asked).await })
         .await
 }
 
@@ -344,7 +348,7 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     let turn = store::lock(api).await;
     let (mut proceeding, shown) = compose(api, asked.id, &asked.draft).await?;
     let id = proceeding.reference();
-    if (0..proceeding.written_back().count())
+    if (0..proceeding.sent_own_replies().count())
         .any(|earlier| fingerprint(&shown, earlier) == asked.fingerprint)
     {
         return Err(LetterRefusal::NothingToSend { id }.into());
@@ -362,13 +366,13 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     for file in &shown.files {
         attached.push((
             file.name.clone(),
-            files::read(api, &file.fingerprint).await?,
+            files::read_file(api, &file.fingerprint).await?,
         ));
     }
     let mut own = OwnReply {
         mailing: Mailing {
             to: to.clone(),
-            at: known_time(at),
+            at: format_sortable(at),
             ..Mailing::default()
         },
         after: proceeding.steps.len() as u64,
@@ -391,10 +395,10 @@ async fn send(api: &Api, asked: SendReply) -> Reply<MailedRequestJson> {
     let message_id = new_message_id(&account)?;
     own.mailing.from = from.clone();
     own.mailing.message_id = message_id.clone();
-    let mail = letter_format::reply(
+    let mail = letter_format::render_reply(
         &shown,
         &attached,
-        Some(Sending {
+        Some(SendingHeaders {
             from,
             message_id: &message_id,
             at,
@@ -431,11 +435,12 @@ async fn begin(
     attached: &[(String, Vec<u8>)],
 ) -> Reply<()> {
     for (name, bytes) in attached {
-        own.kept.push(files::put_answer(api, name, bytes).await?);
+        own.kept
+            .push(files::store_answer_file(api, name, bytes).await?);
         own.files.push(name.clone());
         // From here on, deleting its record deletes the file.
         let named = files::fingerprint(bytes);
-        api.kept::<Held>()
+        api.state::<Held>()
             .0
             .lock()
             .await
@@ -457,7 +462,7 @@ async fn finish(api: &Api, proceeding: &mut Proceeding, place: usize) -> Reply<(
         on: today(api),
         ..LetterStep::default()
     };
-    if standing::allows(proceeding, &resumed, resumed.on).is_ok() {
+    if standing::check_next_step(proceeding, &resumed, resumed.on).is_ok() {
         changed.push(("steps", proceeding.steps.len()));
         proceeding.steps.push(resumed);
     }

@@ -12,17 +12,17 @@ use allod_api::{
 };
 use allod_app::{
     files,
-    records::sender::sender,
+    records::sender::load_sender,
     server::{Api, Reply},
 };
 use allod_core::failure::Failure;
 pub use allod_formats::reply::MAIL_MAX_BYTES;
 use allod_formats::{
-    import::mail::{Head, is_mailer, is_provider},
+    import::mail::{HeaderSummary, is_mailing_service, is_provider},
     reply,
-    reply::{Contents, Delivery},
+    reply::{Delivery, MailContents},
     text::registered_domain,
-    time_text::{known_time, parse_rfc3339},
+    time_text::{format_sortable, parse_rfc3339},
 };
 use allod_messages::letters::refusal::LetterRefusal;
 use allod_platform::sandbox::Stopped;
@@ -73,14 +73,14 @@ pub enum FilingOutcome {
 pub async fn awaited(api: &Api) -> Reply<OpenRequests> {
     let mut requests = store::all(api, "").await?;
     let mut own = Vec::new();
-    requests.retain(|request| request.last(StepKind::Withdrawn).is_none());
+    requests.retain(|request| request.last_step(StepKind::Withdrawn).is_none());
     if !requests.is_empty() {
         own.extend(
             mailboxes::accounts(api)
                 .await?
                 .map(|account| account.address),
         );
-        own.push(sender(api).await?.email.to_lowercase());
+        own.push(load_sender(api).await?.email.to_lowercase());
         own.retain(|address| !address.is_empty());
     }
     Ok(OpenRequests { requests, own })
@@ -92,7 +92,7 @@ impl OpenRequests {
     }
 
     /// Whether the whole mail is needed: its headers name a letter, or its text may.
-    pub fn wants(&self, head: &Head, arrived: Timestamp) -> bool {
+    pub fn wants(&self, head: &HeaderSummary, arrived: Timestamp) -> bool {
         let is_after = |at: &str| parse_rfc3339(at).filter(|at| *at <= arrived.after(CLOCK_SLACK));
         let is_recent = |mailing: &Mailing| {
             is_after(&mailing.at).is_some_and(|at| arrived <= at.after(REPORTS_WITHIN))
@@ -104,8 +104,8 @@ impl OpenRequests {
         let is_report =
             head.is_report || head.from.is_empty() || head.from.starts_with("post_master@");
         let is_wanted = |request: &Proceeding| {
-            let is_running =
-                request.last(StepKind::Answered).is_none() && is_after(&request.written).is_some();
+            let is_running = request.last_step(StepKind::Answered).is_none()
+                && is_after(&request.written).is_some();
             (is_report && request.all_mailings().any(is_recent))
                 || request
                     .all_mailings()
@@ -132,7 +132,11 @@ impl OpenRequests {
     }
 
     /// The request that a mail is about, with the last mailing that it names.
-    fn matched(&self, head: &Head, contents: &Contents) -> Option<(&Proceeding, Option<&Mailing>)> {
+    fn matched(
+        &self,
+        head: &HeaderSummary,
+        contents: &MailContents,
+    ) -> Option<(&Proceeding, Option<&Mailing>)> {
         let quotes = |word: &str| contents.quotes.iter().any(|quote| quote == word);
         let by_id = |is_named: &dyn Fn(&Mailing) -> bool| {
             self.requests.iter().find_map(|request| {
@@ -174,13 +178,13 @@ fn secret(mailing: &Mailing) -> &str {
         .unwrap_or_default()
 }
 
-fn is_in_thread(mailing: &Mailing, head: &Head) -> bool {
+fn is_in_thread(mailing: &Mailing, head: &HeaderSummary) -> bool {
     head.thread
         .iter()
         .any(|id| id.eq_ignore_ascii_case(&mailing.message_id))
 }
 
-fn is_automatic(head: &Head) -> bool {
+fn is_automatic(head: &HeaderSummary) -> bool {
     let subject = head.subject.to_lowercase();
     head.is_automatic
         || head.is_report
@@ -200,7 +204,7 @@ pub(super) fn speaks_for(from: &str, to: &str, own: &[String]) -> bool {
         return false;
     };
     let is_shared = is_provider(domain)
-        || is_mailer(domain)
+        || is_mailing_service(domain)
         || own.iter().any(|own| domain_of(own) == Some(domain));
     // Two hosts side by side may be two customers of a service that Allod does not know.
     let host = |address: &str| format!(".{}", address.rsplit('@').next().unwrap_or_default());
@@ -233,7 +237,7 @@ pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> 
 /// Only if the store or the sandbox fails. A mail that can't be parsed is kept by its headers.
 pub async fn file(
     api: &Api,
-    head: &Head,
+    head: &HeaderSummary,
     arrived: Timestamp,
     mail: Vec<u8>,
     is_whole: bool,
@@ -243,7 +247,7 @@ pub async fn file(
     if before
         .requests
         .iter()
-        .any(|request| request.reply(&id).is_some())
+        .any(|request| request.find_reply(&id).is_some())
     {
         return Ok(FilingOutcome::Known);
     }
@@ -251,11 +255,14 @@ pub async fn file(
     let contents = match tokio::task::spawn_blocking(move || reply::read(&mail, &sought)).await {
         Ok(Ok(contents)) => contents,
         Ok(Err(Stopped::NotStarted)) => {
-            return Err(Failure::stopped(Stopped::NotStarted, &head.from));
+            return Err(Failure::from_stopped_reader(
+                Stopped::NotStarted,
+                &head.from,
+            ));
         }
-        _ => Contents {
+        _ => MailContents {
             is_cut: true,
-            ..Contents::default()
+            ..MailContents::default()
         },
     };
     let Some((request, mailing)) = before.matched(head, &contents) else {
@@ -268,7 +275,7 @@ pub async fn file(
     };
     let mut reply = LetterReply {
         reply: id,
-        at: known_time(arrived),
+        at: format_sortable(arrived),
         from: head.from.clone(),
         kind: match contents.delivery {
             Some(Delivery::Failed) => ReplyKind::Bounce,
@@ -300,7 +307,7 @@ pub async fn file(
         one.outcome != MailingOutcome::Bounced
             && bounced.is_some_and(|bounced| bounced.message_id == one.message_id)
     };
-    if request.reply(&reply.reply).is_some()
+    if request.find_reply(&reply.reply).is_some()
         || (bounced.is_some() && !request.all_mailings().any(comes_back))
     {
         return Ok(FilingOutcome::Known);
@@ -322,7 +329,7 @@ pub async fn file(
             room -= file.bytes.len();
             reply
                 .kept
-                .push(files::put_answer(api, &file.name, &file.bytes).await?);
+                .push(files::store_answer_file(api, &file.name, &file.bytes).await?);
             reply.files.push(file.name);
         }
     }

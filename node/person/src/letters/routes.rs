@@ -8,13 +8,15 @@ use allod_api::{
     SentRequestJson, StepKind, Time, Who, WriteLetter,
 };
 use allod_app::{
-    records::{sender, sender::Sender},
-    server::{Api, Reply, Routes, bad_parameter, internal},
+    records::{sender, sender::LetterSender},
+    server::{Api, Reply, Routes, bad_parameter, internal_failure},
 };
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use allod_messages::{
     Lang,
-    letters::{contracts::country_of, coverage::covered, law, refusal::LetterRefusal, standing},
+    letters::{
+        contracts::country_of, coverage::covered_questions, law, refusal::LetterRefusal, standing,
+    },
     typed,
 };
 use allod_protocol::{exchanges::rights::RequestId, model::value::Type, step::command};
@@ -54,9 +56,9 @@ fn reply(request: RequestJson) -> Reply<SentRequestJson> {
 
 /// Returns the sender, the recipient, and whether that company is known to have the current postal
 /// address.
-async fn parties(api: &Api, name: &str) -> Reply<(Sender, CompanyJson, bool)> {
+async fn parties(api: &Api, name: &str) -> Reply<(LetterSender, CompanyJson, bool)> {
     let company = lookup::one(api, name).await?;
-    let mut sender = sender::sender(api).await?;
+    let mut sender = sender::load_sender(api).await?;
     if sender.name.is_empty() {
         return Err(LetterRefusal::NoName {}.into());
     }
@@ -117,7 +119,7 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
             .chain(reason),
     )?;
     let (sender, company, has_address) = parties(&api, &new.who).await?;
-    let lang = Lang::of_locale(&new.lang);
+    let lang = Lang::from_locale(&new.lang);
     let today = today(&api);
     let on = typed_day(&new.on, lang)?;
     let by = new.contract.as_ref().and_then(|contract| contract.by);
@@ -143,7 +145,7 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
         return_address,
         ..
     } = new;
-    let law = law.unwrap_or_else(|| law::proposed(&sender.country, &sender.postcode, lang));
+    let law = law.unwrap_or_else(|| law::propose_law(&sender.country, &sender.postcode, lang));
     let corrections = match plan {
         Some(plan) => vec![plan.correction(store::former_address(&api).await?)],
         None if right == RightWord::Rectify => corrections(&api, &sender, &paths).await?,
@@ -168,7 +170,7 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
         law,
         lang: lang.as_str().to_owned(),
         authority: String::new(),
-        written: known_time(api.now()),
+        written: format_sortable(api.now()),
         paths,
         text: text.trim().to_owned(),
         notice,
@@ -179,7 +181,7 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
         own_replies: Vec::new(),
     };
     let company = recipient(company.who, &proceeding, 0);
-    if by.is_none() && (proceeding.has_values() || return_address) {
+    if by.is_none() && (proceeding.reveals_personal_data() || return_address) {
         confirmed(
             &company,
             standing::paper_ways(&proceeding, 0).map_or(proceeding.family(), |_| "paper"),
@@ -210,7 +212,7 @@ fn number_at(new: &WriteLetter, company: &CompanyJson) -> String {
 async fn notice(
     new: &WriteLetter,
     api: &Api,
-    sender: &Sender,
+    sender: &LetterSender,
     company: &CompanyJson,
 ) -> Reply<Option<ContractNotice>> {
     let asked = match (new.right, new.contract.clone()) {
@@ -243,7 +245,7 @@ fn moving(
     day: Option<Day>,
 ) -> Result<Option<LetterMove>, LetterRefusal> {
     let number = number_at(new, company);
-    match (MoveRole::of(company), day) {
+    match (MoveRole::guess(company), day) {
         (MoveRole::Other, None) => Ok(None),
         (_, None) => Err(LetterRefusal::NeedsDay {
             peer: company.who.company.clone(),
@@ -268,16 +270,16 @@ fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day
         by: Some(by),
         ..LetterStep::default()
     };
-    standing::allows(proceeding, &sent, today)?;
+    standing::check_next_step(proceeding, &sent, today)?;
     proceeding.steps.push(sent);
     Ok(())
 }
 
 async fn new_id(api: &Api, wanted: Option<String>) -> Reply<String> {
     let mut random = [0; 16];
-    getrandom::fill(&mut random).map_err(|_| internal("random"))?;
+    getrandom::fill(&mut random).map_err(|_| internal_failure("random"))?;
     let bytes = wanted.map_or(Some(random), |id| {
-        RequestId::beginning(&id)?.try_into().ok()
+        RequestId::parse_prefix(&id)?.try_into().ok()
     });
     match bytes.map(|bytes| RequestId::from_bytes(bytes).long()) {
         Some(id) if find(api, &id).await.is_err() => Ok(id),
@@ -285,7 +287,7 @@ async fn new_id(api: &Api, wanted: Option<String>) -> Reply<String> {
     }
 }
 
-async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Reply<Vec<Correction>> {
+async fn corrections(api: &Api, sender: &LetterSender, paths: &[String]) -> Reply<Vec<Correction>> {
     let mut all = Vec::new();
     for path in paths {
         if path == ADDRESS_PATH && sender.address.is_empty() {
@@ -296,12 +298,12 @@ async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Reply<Vec<
                 old: store::former_address(api).await?,
             });
         } else if path.contains('/') {
-            let fields = sender::fields(api, path)
+            let fields = sender::load_fields(api, path)
                 .await?
                 .into_iter()
                 .filter(|field| !field.path.ends_with("/id"));
             all.extend(fields.map(|field| Correction::Value {
-                value: sender::written(&field),
+                value: sender::field_text(&field),
                 path: field.path,
             }));
         }
@@ -330,7 +332,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         return Err(bad_parameter("what", "is not a step that can be added"));
     }
 
-    let lang = Lang::of_locale(&new.lang);
+    let lang = Lang::from_locale(&new.lang);
     let today = today(&api);
     let mut on = typed_day(&new.on, lang)?;
     let mut received = typed_day(&new.received, lang)?;
@@ -348,7 +350,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
 
     // A proof of delivery arrives days later, and is merged with the details noted before.
     if what == StepKind::Sent
-        && let Some(noted) = proceeding.sent(proceeding.newest())
+        && let Some(noted) = proceeding.sent_step(proceeding.newest_letter_index())
     {
         on = on.or(Some(noted.on));
         received = received.or(noted.received);
@@ -358,15 +360,20 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
     if !filed.is_empty() {
         let reply = reply_to_file(&proceeding, &filed, what)?;
         // The provider's clock and the day that the person noted may both be a little off.
-        let sent_on = proceeding.posted().first().map(|first| first.sent.on);
+        let sent_on = proceeding
+            .posted_letters()
+            .first()
+            .map(|first| first.sent.on);
         on = on.or(Some(reply.day().min(today)).max(sent_on));
         if what.is_answer() {
-            found.covers.extend(covered(&proceeding, &reply.text));
+            found
+                .covers
+                .extend(covered_questions(&proceeding, &reply.text));
         }
     }
 
     if what.is_answer() {
-        found.covers.extend(covered(&proceeding, &text));
+        found.covers.extend(covered_questions(&proceeding, &text));
     }
 
     let on = on.or(received).unwrap_or(today);
@@ -385,7 +392,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         ..LetterStep::default()
     };
 
-    match standing::allows(&proceeding, &step, today) {
+    match standing::check_next_step(&proceeding, &step, today) {
         // A reminder about a request over Allod is not stored, so it can't be required.
         Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
         other => other?,
@@ -413,7 +420,9 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         };
 
         // A complaint goes to the authority, whose address is not a guess.
-        if what != StepKind::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
+        if what != StepKind::Complaint
+            && (proceeding.reveals_personal_data() || !step.text.is_empty())
+        {
             confirmed(&company, proceeding.family())?;
         }
 
@@ -438,7 +447,7 @@ fn reply_to_file<'p>(
     what: StepKind,
 ) -> Result<&'p LetterReply, LetterRefusal> {
     let id = proceeding.reference();
-    match proceeding.reply(reply) {
+    match proceeding.find_reply(reply) {
         None => Err(LetterRefusal::NoReply { id }),
         Some(reply) if !reply.may_answer() || !(what.is_answer() || what == StepKind::Extended) => {
             Err(LetterRefusal::NoAnswer { id })
@@ -456,7 +465,7 @@ fn reply_to_file<'p>(
 }
 
 pub(super) fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
-    let written = typed::written(Type::Date, text, lang);
+    let written = typed::normalise(Type::Date, text, lang);
     match Day::parse(written.as_deref().unwrap_or(text)) {
         None if !text.is_empty() => Err(LetterRefusal::BadDay {
             text: excerpt(text),
@@ -483,7 +492,7 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
     } = request;
     let peer = api.output(command::Peer { name: who.clone() }).await?;
     let (sender, company, _) = parties(api, &peer.id.long()).await?;
-    let day = |at: Time| Day::of(at.0);
+    let day = |at: Time| Day::from_timestamp(at.0);
     let step = |what, at| LetterStep {
         what,
         on: day(at),
@@ -495,7 +504,7 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
     };
     let mut steps = vec![step(StepKind::Request, asked), sent];
     steps.extend(extension.map(|extension| step(StepKind::Extended, extension.at)));
-    let law = law::proposed(&sender.country, &sender.postcode, lang);
+    let law = law::propose_law(&sender.country, &sender.postcode, lang);
 
     if let Some(ExplanationJson { at, ground, .. }) = answer {
         let what = [StepKind::Refused, StepKind::Withdrawn]

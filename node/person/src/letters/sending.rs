@@ -8,11 +8,11 @@ use allod_api::{
     LetterJson, LetterStep, MAILINGS_MAX, MailedRequestJson, Mailing, MailingOutcome, Medium,
     OutgoingMail, Proceeding, RequestJson, SendLetter, StepKind,
 };
-use allod_app::server::{Api, Reply, internal};
-use allod_formats::time_text::known_time;
+use allod_app::server::{Api, Reply, internal_failure};
+use allod_formats::time_text::format_sortable;
 use allod_mail::{Account, Imap, Smtp};
 use allod_messages::{
-    letter_format::{self, Sending},
+    letter_format::{self, SendingHeaders},
     letters::{refusal::LetterRefusal, standing},
 };
 use data_encoding::HEXLOWER;
@@ -38,7 +38,7 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
         return Ok(request);
     };
 
-    let place = proceeding.newest();
+    let place = proceeding.newest_letter_index();
     let has_email = proceeding.steps[place]
         .letter
         .as_ref()
@@ -54,7 +54,7 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
     let confirmed = company
         .filter(|company| !company.guessed)
         .and_then(|company| company.email);
-    let enclosed = proceeding.enclosed(place);
+    let enclosed = proceeding.enclosures(place);
     let step = &mut proceeding.steps[place];
     let letter = step.letter.get_or_insert_default();
     if let Some(email) = confirmed {
@@ -84,7 +84,7 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
 
 pub async fn send_letter(api: Api, asked: SendLetter) -> Reply<MailedRequestJson> {
     // A caller that hangs up must not leave the outcome unknown.
-    api.to_its_end(|api| async move { send(&api, asked).await })
+    api.run_to_completion(|api| async move { send(&api, asked).await })
         .await
 }
 
@@ -113,7 +113,7 @@ async fn send(api: &Api, asked: SendLetter) -> Reply<MailedRequestJson> {
     };
     let account = mailboxes::sender(api, asked.from.as_deref()).await?;
 
-    if let Some(earlier) = proceeding.mishap()
+    if let Some(earlier) = proceeding.failed_mailing()
         && proceeding.is_in_doubt()
         && !asked.again
     {
@@ -159,7 +159,7 @@ async fn submit(
     account: &Account,
     to: &str,
 ) -> Reply<(String, Vec<u8>)> {
-    let letter = proceeding.newest();
+    let letter = proceeding.newest_letter_index();
     let place = free_place(proceeding);
     let now = api.now();
     let sent = LetterStep {
@@ -168,16 +168,16 @@ async fn submit(
         by: Some(Medium::Email),
         ..LetterStep::default()
     };
-    standing::allows(proceeding, &sent, sent.on)?;
+    standing::check_next_step(proceeding, &sent, sent.on)?;
     let from = &account.address;
     let message_id = new_message_id(account)?;
     let written = proceeding.steps[letter].letter.clone().unwrap_or_default();
-    let sending = Sending {
+    let sending = SendingHeaders {
         from,
         message_id: &message_id,
         at: now,
     };
-    let mail = letter_format::mail(&written, &proceeding.enclosed(letter), sending);
+    let mail = letter_format::render_mail(&written, &proceeding.enclosures(letter), sending);
 
     let failure = |error| mailboxes::failure(account, Service::Smtp, error);
     let server = Smtp::connect(account).await.map_err(failure)?;
@@ -186,7 +186,7 @@ async fn submit(
         message_id: message_id.clone(),
         from: from.clone(),
         to: to.to_owned(),
-        at: known_time(now),
+        at: format_sortable(now),
         letter: letter as u64,
         outcome: MailingOutcome::Unknown,
     });
@@ -236,7 +236,7 @@ pub(super) async fn sending_mailboxes(api: &Api) -> Reply<Vec<String>> {
 
 pub(super) fn new_message_id(account: &Account) -> Reply<String> {
     let mut random = [0; 16];
-    getrandom::fill(&mut random).map_err(|_| internal("random"))?;
+    getrandom::fill(&mut random).map_err(|_| internal_failure("random"))?;
     Ok(format!(
         "<{}@{}>",
         HEXLOWER.encode(&random),
@@ -250,7 +250,7 @@ pub(super) async fn keep_copy(
     mail: &[u8],
 ) -> Result<bool, allod_mail::Error> {
     let mut mailbox = Imap::connect(account).await?;
-    let is_kept = mailbox.keep_in_sent(message_id, mail).await;
+    let is_kept = mailbox.store_in_sent(message_id, mail).await;
     mailbox.logout().await;
     is_kept
 }

@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use allod_api::Proceeding;
 use allod_app::{
-    records::sender::{fields, name, written},
+    records::sender::{field_name, field_text, load_fields},
     server::{
         Api, Reply,
-        input::{field_path, path, read_kind},
+        input::{parse_field_path, parse_kind, parse_path},
     },
 };
 use allod_core::limits::PAGE_MAX;
@@ -33,7 +33,7 @@ use tokio::sync::{Mutex, OwnedMutexGuard};
 struct WriteLock(Arc<Mutex<()>>);
 
 pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
-    Arc::clone(&api.kept::<WriteLock>().0).lock_owned().await
+    Arc::clone(&api.state::<WriteLock>().0).lock_owned().await
 }
 
 /// The address before the street last changed, as one line.
@@ -41,7 +41,7 @@ pub async fn former_address(api: &Api) -> Reply<Option<String>> {
     let mut parts = Vec::new();
     let mut halfway = None;
     for field in ["street", "postcode", "city"] {
-        let path = field_path(&format!("contact/me/{field}"))?;
+        let path = parse_field_path(&format!("contact/me/{field}"))?;
         let page = Page {
             limit: PAGE_MAX,
             after: None,
@@ -52,7 +52,7 @@ pub async fn former_address(api: &Api) -> Reply<Option<String>> {
 
         let mut versions = listing.items;
         versions.sort_by_key(|version| version.version);
-        versions.dedup_by_key(|version| written(version));
+        versions.dedup_by_key(|version| field_text(version));
 
         // The postcode and the city may have been typed a little before or after their street.
         let at = match (halfway, versions.as_slice()) {
@@ -66,7 +66,7 @@ pub async fn former_address(api: &Api) -> Reply<Option<String>> {
             .iter()
             .rfind(|version| version.at.as_millis() <= at)
             .or(versions.first());
-        parts.push(then.map(written).unwrap_or_default());
+        parts.push(then.map(field_text).unwrap_or_default());
     }
     Ok(Some(format!("{}, {} {}", parts[0], parts[1], parts[2])))
 }
@@ -75,7 +75,7 @@ pub async fn former_address(api: &Api) -> Reply<Option<String>> {
 /// parse is skipped.
 pub async fn all(api: &Api, beginning: &str) -> Reply<Vec<Proceeding>> {
     let mut found = Vec::new();
-    let kind = read_kind("request")?;
+    let kind = parse_kind("request")?;
     for record in api
         .list_all(|page| command::List {
             kind: Some(kind.clone()),
@@ -87,7 +87,7 @@ pub async fn all(api: &Api, beginning: &str) -> Reply<Vec<Proceeding>> {
     {
         let id = record.id.trim_start_matches("request/");
         if id.starts_with("r-") && id.starts_with(beginning) {
-            let read = read(&fields(api, &format!("request/{id}")).await?);
+            let read = read(&load_fields(api, &format!("request/{id}")).await?);
             found.extend(read.filter(|read| read.request == id && !read.steps.is_empty()));
         }
     }
@@ -141,7 +141,7 @@ pub async fn clear(
     flatten("", &json!(proceeding)[list][place], &mut leaves);
     for (name, _) in leaves {
         if name != except {
-            let path = path(&format!(
+            let path = parse_path(&format!(
                 "request/{}/{list}.{place}.{name}",
                 proceeding.request
             ))?;
@@ -156,15 +156,15 @@ async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) ->
     let mut items = Vec::new();
     for (name, leaf) in leaves {
         let at = format!("{record}/{name}");
-        let value = json::untyped_scalar(&leaf).map_or_else(
+        let value = json::infer_scalar(&leaf).map_or_else(
             || json::from_json(Type::List, &leaf),
             |one| Ok(Value::Scalar(one)),
         );
         let input = Input::Typed(value.map_err(|error| Refusal::bad_value(&at, &error))?);
         items.push(SetItem {
-            path: field_path(&at)?,
-            explicit: None,
-            schema: None,
+            path: parse_field_path(&at)?,
+            explicit_type: None,
+            schema_type: None,
             input,
         });
     }
@@ -199,7 +199,7 @@ fn read(fields: &[FieldView]) -> Option<Proceeding> {
     let mut whole = Json::Null;
     for field in fields {
         let mut slot = &mut whole;
-        for part in name(field).split('.') {
+        for part in field_name(field).split('.') {
             let place = part.parse::<u8>().ok().map(usize::from);
             if slot.is_null() {
                 *slot = if place.is_some() {

@@ -17,7 +17,7 @@ pub fn routes() -> Routes {
 }
 
 async fn terms_letter(api: Api, request: WriteTermsLetter) -> Reply<Letter> {
-    let lang = Lang::of_locale(&request.lang.unwrap_or_default());
+    let lang = Lang::from_locale(&request.lang.unwrap_or_default());
     let set = show_terms(api.clone(), ShowTerms::new(request.name)).await?;
     let company = lookup::one(&api, &request.who).await?.who;
     let word = |part: &str| Messages::of(lang).text(format!("terms-letter-{part}"));
@@ -26,7 +26,7 @@ async fn terms_letter(api: Api, request: WriteTermsLetter) -> Reply<Letter> {
         set.clauses
             .iter()
             .zip(1..)
-            .map(|(clause, number)| format!("{number}. {}", clause.said(lang))),
+            .map(|(clause, number)| format!("{number}. {}", clause.text_in(lang))),
     );
     body.extend(["answer", "rights", "closing"].map(word));
     Ok(Letter {
@@ -39,7 +39,7 @@ async fn terms_letter(api: Api, request: WriteTermsLetter) -> Reply<Letter> {
 /// A letter without subject and body, which gives the company the person's name and one way to
 /// answer.
 pub async fn addressed(api: &Api, company: Who, lang: Lang) -> Reply<Letter> {
-    let sender = sender::sender(api).await?;
+    let sender = sender::load_sender(api).await?;
     let is_by_post = company.answers_by_post() && !sender.address.is_empty();
     let mut from = if is_by_post {
         sender.address

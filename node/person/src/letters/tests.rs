@@ -10,12 +10,12 @@ use allod_api::{
     RightWord::{self, Access, Cancel, Object, Restrict, Undo},
     StepKind, Who,
 };
-use allod_app::records::sender::Sender;
+use allod_app::records::sender::LetterSender;
 use allod_messages::{
     Lang, letter_format,
     letters::{
         contracts,
-        coverage::covered,
+        coverage::covered_questions,
         law::{self, LAWS},
         moving::public_bodies,
         standing,
@@ -32,7 +32,7 @@ use super::{
 fn every_clock_runs_over_the_end_of_a_month_and_a_holiday() {
     // Each period would end on New Year's Day 2027, a Friday.
     for (law, right) in all() {
-        let clock = law::clock(law, right);
+        let clock = law::deadlines(law, right);
         let starts = match (law, right) {
             (_, Cancel | Undo) => ["12-18", "", "", "", ""],
             (California, Object | Restrict) => ["12-10", "", "", "", ""],
@@ -90,7 +90,7 @@ fn a_deadline_follows_short_months_and_the_holidays_of_its_own_law() {
         ),
     ] {
         assert_eq!(
-            standing::on(&sent(law, Access, received), day(received)).due,
+            standing::compute(&sent(law, Access, received), day(received)).due,
             day(due),
             "{why}"
         );
@@ -115,7 +115,7 @@ fn the_clock_starts_at_receipt_or_three_days_after_posting_and_says_which() {
             received,
             ..step(StepKind::Sent, "2026-12-12")
         });
-        let standing = standing::on(&request, day(due));
+        let standing = standing::compute(&request, day(due));
         assert_eq!(
             (
                 standing.due,
@@ -125,7 +125,7 @@ fn the_clock_starts_at_receipt_or_three_days_after_posting_and_says_which() {
             (day(due), from, "waiting")
         );
         assert_eq!(
-            standing::on(&request, day(due).plus(1)).state,
+            standing::compute(&request, day(due).add_days(1)).state,
             RequestState::Overdue
         );
     }
@@ -182,9 +182,9 @@ fn a_british_request_pauses_and_its_complaint_goes_to_the_company_first() {
         ),
         (StepKind::Answered, "2027-07-01", "answered  ICO 2027-07-01"),
     ] {
-        standing::allows(&request, &step(what, on), day(on)).unwrap();
+        standing::check_next_step(&request, &step(what, on), day(on)).unwrap();
         request.steps.push(step(what, on));
-        let now = standing::on(&request, day(on));
+        let now = standing::compute(&request, day(on));
         assert_eq!(
             [
                 now.state.to_string(),
@@ -259,7 +259,7 @@ fn a_step_that_the_law_or_the_calendar_does_not_allow_is_refused() {
         ),
     ] {
         assert_eq!(
-            standing::allows(&sent(law, right, "2027-01-04"), &step(what, on), day(on))
+            standing::check_next_step(&sent(law, right, "2027-01-04"), &step(what, on), day(on))
                 .unwrap_err()
                 .id,
             id
@@ -270,7 +270,7 @@ fn a_step_that_the_law_or_the_calendar_does_not_allow_is_refused() {
 #[test]
 fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
     let mut seen = BTreeSet::new();
-    let sender = Sender::default();
+    let sender = LetterSender::default();
     let company = Who::default();
     for ((law, right), lang) in all().flat_map(|pair| ["en", "fr"].map(|lang| (pair, lang))) {
         let request = Proceeding {
@@ -316,7 +316,8 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
                 "{text}"
             );
             assert!(
-                letter.subject.contains("r-12345678") && letter_format::missing(&letter).is_empty(),
+                letter.subject.contains("r-12345678")
+                    && letter_format::unprintable_characters(&letter).is_empty(),
                 "{text}"
             );
         }
@@ -327,11 +328,11 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
 fn a_letter_gives_the_postal_address_only_to_a_company_that_has_it_or_must_answer_by_post() {
     let name = "name".to_owned();
     let email = "email".to_owned();
-    let sender = Sender {
+    let sender = LetterSender {
         name,
         email,
         address: vec!["street".to_owned()],
-        ..Sender::default()
+        ..LetterSender::default()
     };
     let request = sent(Eu, Access, "2027-01-04");
 
@@ -377,7 +378,7 @@ fn a_cancellation_cites_its_own_rule_and_no_law_where_none_was_checked() {
                 number: "N-7".into(),
                 ..ContractNotice::default()
             };
-            let cite = contracts::rule(&notice).and_then(|rule| rule.text(lang, "cite"));
+            let cite = contracts::find_rule(&notice).and_then(|rule| rule.text(lang, "cite"));
             let request = Proceeding {
                 notice: Some(notice),
                 lang: lang.as_str().into(),
@@ -449,7 +450,7 @@ fn a_reminder_does_not_say_that_no_reply_came_if_one_did() {
             replies,
             ..sent(Fr, Cancel, "2027-01-04")
         };
-        let sender = Sender::default();
+        let sender = LetterSender::default();
         let company = Who::default();
         let composer = Composer::new(&request, &sender, &company, day("2027-03-01"));
         composer
@@ -469,7 +470,7 @@ fn a_reminder_does_not_say_that_no_reply_came_if_one_did() {
 }
 
 fn first_letter(request: &Proceeding, corrections: &[Correction]) -> String {
-    let sender = Sender::default();
+    let sender = LetterSender::default();
     let company = Who::default();
     Composer::new(request, &sender, &company, day("2027-01-04"))
         .request(corrections, false)
@@ -529,13 +530,13 @@ fn the_place_decides_the_law_and_who_hears_a_complaint() {
         ("Suisse", ""),
     ];
     assert_eq!(
-        places.map(|(name, code)| law::known(name, code)),
+        places.map(|(name, code)| law::find_law(name, code)),
         [Some(Fr), Some(Uk), Some(California), None, None]
     );
     assert_eq!(
         [
-            law::proposed("", "69003", Lang::French),
-            law::proposed("", "1000", Lang::French)
+            law::propose_law("", "69003", Lang::French),
+            law::propose_law("", "1000", Lang::French)
         ],
         [Fr, Eu]
     );
@@ -549,7 +550,7 @@ fn the_place_decides_the_law_and_who_hears_a_complaint() {
 fn a_reply_that_quotes_a_question_has_not_answered_it() {
     let request = sent(Fr, Access, "2027-01-04");
     assert_eq!(
-        covered(
+        covered_questions(
             &request,
             "Durée de CONSERVATION : 5 ans\n> les finalités du traitement"
         ),
@@ -597,7 +598,7 @@ fn a_bounce_undoes_only_a_fresh_email_that_nothing_else_bears_out() {
         assert!(!after(next).is_undone_by(&mailing, day("2027-03-03")));
     }
 
-    let standing = standing::on(
+    let standing = standing::compute(
         &after(step(StepKind::Bounced, "2027-03-02")),
         day("2027-05-01"),
     );

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 use allod_api::{MailNewJson, MailSkippedJson};
 use allod_app::server::{
     Api, Reply,
-    rows::{Row, fingerprint},
+    rows::{SingletonRow, short_digest},
 };
 use allod_formats::import::mail::Sender;
 use allod_protocol::{
@@ -48,14 +48,14 @@ pub struct Ledger {
 
 impl Coded for Ledger {}
 
-impl Row for Ledger {
+impl SingletonRow for Ledger {
     const NAME: &'static str = "mail-ledger";
 }
 
 impl Ledger {
     pub fn of(&mut self, address: &str) -> &mut Progress {
         self.mailboxes
-            .entry(fingerprint(address.as_bytes()))
+            .entry(short_digest(address.as_bytes()))
             .or_default()
     }
 }
@@ -177,7 +177,7 @@ impl Buckets {
     }
 
     fn count(&mut self, tx: &Tx<'_>, mail: Sender) -> Result<(), StepError> {
-        let id = fingerprint(format!("{} {}", mail.proven, mail.sender).as_bytes());
+        let id = short_digest(format!("{} {}", mail.proven, mail.sender).as_bytes());
         let tallies = &mut self.of(tx, id)?.tallies;
         // Senders that cost nothing to invent may fill only half, so that spam cannot crowd out a
         // real company.

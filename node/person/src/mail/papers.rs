@@ -27,8 +27,8 @@ type Outcome = (u64, Vec<MailWhy>);
 
 pub async fn import(api: &Api, whole: Vec<u8>, envelope: &Envelope<'_>) -> Reply<Outcome> {
     let unwrap = move || match mail::read(&whole) {
-        Err(why @ Stopped::NotStarted) => Err(Failure::stopped(why, "")),
-        read => Ok(read.unwrap_or_else(|_| Unwrapped::closed())),
+        Err(why @ Stopped::NotStarted) => Err(Failure::from_stopped_reader(why, "")),
+        read => Ok(read.unwrap_or_else(|_| Unwrapped::unparsable())),
     };
     let Unwrapped {
         files,

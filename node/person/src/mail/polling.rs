@@ -72,7 +72,7 @@ async fn poll(api: &Api, due: &mut HashMap<(String, u64), Instant>) -> Reply<()>
 /// Reads a mailbox when its turn comes, and returns what is left. It ends at once if the node is
 /// locked or the mailbox is removed, and starts again if the mailbox gets other settings.
 pub async fn read(api: &Api, address: &str, cause: Cause) -> Reply<Vec<MailSkippedJson>> {
-    let turn = api.kept::<ReadingLock>();
+    let turn = api.state::<ReadingLock>();
     let _turn = turn.0.lock().await;
     let mut changes = mailboxes::changes(api);
     loop {

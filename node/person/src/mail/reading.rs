@@ -15,18 +15,18 @@ use std::{
 use allod_api::{ImportSenders, MailSkippedJson, MailWhy, MailboxState};
 use allod_app::{
     imports::mailed,
-    server::{Api, Reply, rows::fingerprint},
+    server::{Api, Reply, rows::short_digest},
 };
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::{
     import::{
-        mail::{Head, Heads, Provider, Sender},
+        mail::{HeaderReader, HeaderSummary, Provider, Sender},
         paper::mail::MAIL_MAX_BYTES,
     },
     text::plain,
-    time_text::known_time,
+    time_text::format_sortable,
 };
-use allod_mail::{Account, BATCH_MAX, Error, Examined, Folder, Imap, Role};
+use allod_mail::{Account, BATCH_MAX, Error, Folder, FolderStatus, Imap, Role};
 use allod_protocol::model::time::Timestamp;
 use itertools::Itertools;
 
@@ -101,7 +101,7 @@ impl Connection<'_> {
         Ok(self.imap.insert(imap))
     }
 
-    async fn examine(&mut self, name: &str) -> Result<Examined, Stop> {
+    async fn examine(&mut self, name: &str) -> Result<FolderStatus, Stop> {
         self.folder = None;
         let examined = self
             .imap()
@@ -162,7 +162,7 @@ struct Reading<'r> {
     api: &'r Api,
     mailbox: &'r Mailbox,
     line: Connection<'r>,
-    heads: Heads,
+    heads: HeaderReader,
     batches: usize,
     /// What is left for a later reading.
     left: Vec<MailSkippedJson>,
@@ -178,7 +178,7 @@ pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
         imap: None,
         folder: None,
     };
-    let heads = Heads::of(Provider::of(&account.address, &account.imap.host));
+    let heads = HeaderReader::new(Provider::new(&account.address, &account.imap.host));
     let mut reading = Reading {
         api,
         mailbox,
@@ -209,7 +209,7 @@ pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
         return Err(mailboxes::failure(account, Service::Imap, error));
     }
 
-    let mails = api.row::<Ledger>().await?.of(&account.address).mails;
+    let mails = api.load_row::<Ledger>().await?.of(&account.address).mails;
     mailboxes::report(api, mailbox, MailboxState::Ok, Some(mails)).await?;
     Ok(reading.left)
 }
@@ -253,13 +253,13 @@ impl Reading<'_> {
             self.line
                 .imap()
                 .await?
-                .folders()
+                .list_folders()
                 .await
                 .map_err(Stop::Server)?,
         );
 
         let id = |folder: &Folder| {
-            fingerprint(
+            short_digest(
                 format!("{} {} {}", account.imap.host, account.user, folder.name).as_bytes(),
             )
         };
@@ -278,7 +278,7 @@ impl Reading<'_> {
         );
 
         for folder in folders {
-            let name = plain(&folder.shown()).chars().take(100).collect();
+            let name = plain(&folder.display_name()).chars().take(100).collect();
             let id = id(&folder);
             let is_junk = folder.role == Role::Junk;
             let cursor = cursors.remove(&id).unwrap_or_default();
@@ -307,7 +307,7 @@ impl Reading<'_> {
     }
 
     async fn folder(&mut self, name: &str, place: &mut OpenFolder) -> Result<(), Stop> {
-        let Examined {
+        let FolderStatus {
             uid_validity,
             uid_next,
             ..
@@ -354,7 +354,7 @@ impl Reading<'_> {
                 return Err(Stop::Server(Error::Unreachable));
             }
 
-            let heads = self.line.imap().await?.heads(some).await;
+            let heads = self.line.imap().await?.fetch_summaries(some).await;
             match (self.line.fetched(heads), some) {
                 (Ok(mails), _) => {
                     let done = self.mails(some, mails, place).await?;
@@ -398,7 +398,7 @@ impl Reading<'_> {
     async fn mails(
         &mut self,
         uids: &[u32],
-        mut mails: Vec<allod_mail::Head>,
+        mut mails: Vec<allod_mail::MailSummary>,
         place: &mut OpenFolder,
     ) -> Result<usize, Stop> {
         let heads = self
@@ -444,13 +444,13 @@ impl Reading<'_> {
         Ok(uids.len())
     }
 
-    async fn parse(&self, headers: Vec<Vec<u8>>) -> Reply<Vec<Option<Head>>> {
+    async fn parse(&self, headers: Vec<Vec<u8>>) -> Reply<Vec<Option<HeaderSummary>>> {
         let heads = self.heads.clone();
         let address = self.mailbox.account.address.clone();
         blocking(move || {
             let read = heads.read(&headers.iter().map(Vec::as_slice).collect_vec());
             Ok(read
-                .map_err(|why| Failure::stopped(why, &address))?
+                .map_err(|why| Failure::from_stopped_reader(why, &address))?
                 .into_iter()
                 .map(Result::ok)
                 .collect())
@@ -461,18 +461,18 @@ impl Reading<'_> {
     /// Files one mail as a reply, or else imports its documents unless its digest is `known`.
     async fn mail(
         &mut self,
-        mail: allod_mail::Head,
-        mut head: Head,
+        mail: allod_mail::MailSummary,
+        mut head: HeaderSummary,
         awaited: &OpenRequests,
         known: &BTreeSet<u64>,
         place: &mut OpenFolder,
     ) -> Result<(), Stop> {
         let now = self.api.now();
         let millis = mail
-            .arrived
+            .arrived_s
             .and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
         let arrived = millis.map_or(now, Timestamp::from_millis).min(now);
-        let at = known_time(arrived);
+        let at = format_sortable(arrived);
         let day = at.split('T').next().unwrap_or_default();
         let mut filed = FilingOutcome::NoReply;
         if awaited.wants(&head, arrived) {
@@ -480,7 +480,7 @@ impl Reading<'_> {
                 .line
                 .imap()
                 .await?
-                .mail(mail.uid, replies::MAIL_MAX_BYTES)
+                .fetch_mail(mail.uid, replies::MAIL_MAX_BYTES)
                 .await;
             let whole = self.line.fetched(whole)?.ok_or(Stop::Moved)?;
             let is_whole = whole.len() < replies::MAIL_MAX_BYTES;
@@ -511,7 +511,7 @@ impl Reading<'_> {
             };
         }
 
-        let is_new_and_small = mail.uid >= place.newest_from && mail.size <= WORDS_MAX_BYTES;
+        let is_new_and_small = mail.uid >= place.newest_from && mail.size_bytes <= WORDS_MAX_BYTES;
         let is_proven = head.company.as_ref().is_some_and(|company| company.proven);
         let has_words_to_read = head.is_about_money || is_proven && is_new_and_small;
         if let Some(company) = &head.company
@@ -525,10 +525,15 @@ impl Reading<'_> {
                 digest: head.digest,
                 subject: &head.subject,
             };
-            let (kept, left) = match mail.size as usize > MAIL_MAX_BYTES {
+            let (kept, left) = match mail.size_bytes as usize > MAIL_MAX_BYTES {
                 true => papers::too_large(self.api, &envelope, head.is_about_money).await?,
                 false => {
-                    let whole = self.line.imap().await?.mail(mail.uid, MAIL_MAX_BYTES).await;
+                    let whole = self
+                        .line
+                        .imap()
+                        .await?
+                        .fetch_mail(mail.uid, MAIL_MAX_BYTES)
+                        .await;
                     papers::import(
                         self.api,
                         self.line.fetched(whole)?.ok_or(Stop::Moved)?,
@@ -555,7 +560,7 @@ impl Reading<'_> {
             has_waiting,
             mut import,
             ..
-        } = api.row().await?;
+        } = api.load_row().await?;
         let mut next = has_waiting.then_some(0);
         while let Some(first) = next {
             let (waiting, last) = ledger::waiting(api, first).await?;
@@ -576,7 +581,7 @@ impl Reading<'_> {
                 dry_run: false,
             };
             let imported = companies_senders(api.clone(), request).await?;
-            mailed::note(api, imported.import.clone(), mailed::COMPANIES).await?;
+            mailed::record_import(api, imported.import.clone(), mailed::COMPANIES).await?;
             ledger::written(api, first, last).await?;
             import = imported.import.or(import);
             let address = address.clone();

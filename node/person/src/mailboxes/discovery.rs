@@ -14,7 +14,7 @@ const WITHIN: Duration = Duration::from_secs(6);
 /// Asks the web only about a domain that the table lacks, and a third party only if the domain has
 /// no file itself.
 pub async fn discover(address: &str) -> Option<Provider> {
-    if let Some(listed) = provider::listed(address) {
+    if let Some(listed) = provider::look_up(address) {
         return Some(listed);
     }
 

@@ -95,7 +95,7 @@ impl GivenSettings {
 
         let smtp = setting("smtp", smtp, |url| Server::parse(&url, Service::Smtp))?;
         let user = setting("user", user, |user| {
-            allod_mail::is_user(&user).then_some(user)
+            allod_mail::is_user_name(&user).then_some(user)
         })?;
         Ok(Self {
             address,
@@ -107,7 +107,7 @@ impl GivenSettings {
 }
 
 async fn mail_list(api: Api, _: ListMailboxes) -> Reply<Items<MailboxJson>> {
-    Ok(Items::all(super::all(&api).await?))
+    Ok(Items::single_page(super::all(&api).await?))
 }
 
 async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJson> {
@@ -178,9 +178,10 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
         smtp,
         user,
     })?;
-    let password = Password::new(&password.wiped()).ok_or_else(|| bad("password"))?;
+    let password = Password::new(&password.into_zeroizing()).ok_or_else(|| bad("password"))?;
     let ca = setting("ca", ca, |pem| {
-        (pem.len() <= MAILBOX_CA_MAX_BYTES && allod_mail::is_authority(&pem)).then_some(pem)
+        (pem.len() <= MAILBOX_CA_MAX_BYTES && allod_mail::is_certificate_bundle(&pem))
+            .then_some(pem)
     })?;
     let every = setting("every", every_s, |s| {
         (1..=EVERY_MAX_S)

@@ -45,7 +45,7 @@ fn run(arguments: &[OsString], wants_errors: bool) -> io::Result<(u8, String)> {
     } else {
         Stdio::null()
     };
-    let output = allod_platform::process::detached(&program)
+    let output = allod_platform::process::detached_command(&program)
         .args(arguments)
         .stdin(Stdio::null())
         .stdout(Stdio::null())

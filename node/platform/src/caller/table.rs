@@ -27,7 +27,7 @@ pub fn owner(folder: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
             continue;
         };
         let mut lines = BufReader::new(file).lines().map_while(Result::ok);
-        if let Some(user) = lines.find_map(|line| user_of(&line, from, to)) {
+        if let Some(user) = lines.find_map(|line| parse_owner(&line, from, to)) {
             return Some(user);
         }
     }
@@ -35,10 +35,10 @@ pub fn owner(folder: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
 }
 
 /// The owner of the socket in this line, if it is connected from `from` to `to`.
-fn user_of(line: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
+fn parse_owner(line: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
     let mut columns = line.split_whitespace().skip(1);
-    let is_match = address(columns.next()?)? == from
-        && address(columns.next()?)? == to
+    let is_match = parse_address(columns.next()?)? == from
+        && parse_address(columns.next()?)? == to
         && columns.next()? == ESTABLISHED;
     if !is_match {
         return None;
@@ -47,7 +47,7 @@ fn user_of(line: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
 }
 
 /// Reads `0100007F:1F90`: words of 32 bits in the machine's byte order, then the port.
-fn address(text: &str) -> Option<SocketAddr> {
+fn parse_address(text: &str) -> Option<SocketAddr> {
     let (words, port) = text.split_once(':')?;
     let mut bytes = Vec::new();
     for start in (0..words.len()).step_by(8) {
@@ -70,7 +70,7 @@ mod tests {
     fn only_the_callers_own_open_socket_names_its_user() {
         let from = "127.0.0.1:4096".parse().unwrap();
         let to = "127.0.0.1:80".parse().unwrap();
-        let user = |ends: &str| user_of(&format!("3: {ends} 0:0 00:0 0 1000 0 188"), from, to);
+        let user = |ends: &str| parse_owner(&format!("3: {ends} 0:0 00:0 0 1000 0 188"), from, to);
         assert_eq!(user("0100007F:1000 0100007F:0050 01"), Some(1000));
         assert_eq!(
             user("0000000000000000FFFF00000100007F:1000 0000000000000000FFFF00000100007F:0050 01"),

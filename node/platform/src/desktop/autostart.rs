@@ -14,7 +14,7 @@ use std::{
     process::Stdio,
 };
 
-use crate::file::shown;
+use crate::file::display_path;
 
 /// What starts programs at login.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,7 +51,7 @@ impl Autostart {
     /// distinguished by their `node` id.
     #[must_use]
     pub fn for_home(home: &Path, node: &str) -> Option<Self> {
-        let name = if is_usual(home) {
+        let name = if is_default_home(home) {
             "allod".to_owned()
         } else {
             format!("allod-{node}")
@@ -70,7 +70,7 @@ impl Autostart {
     /// desktop, if none exists yet.
     #[must_use]
     pub fn on_desktop(home: &Path) -> Option<Self> {
-        if !is_usual(home) || !super::has_display() {
+        if !is_default_home(home) || !super::has_display() {
             return None;
         }
         Self::for_home(home, "").filter(|entry| !entry.is_installed())
@@ -90,7 +90,7 @@ impl Autostart {
 
     /// Makes the node start at each login.
     pub fn install(&self, passphrase_file: Option<&Path>) -> io::Result<()> {
-        system::install(self, &self.command(passphrase_file)?)
+        system::install(self, &self.command_line(passphrase_file)?)
     }
 
     /// Starts the node now, as a login would.
@@ -100,8 +100,8 @@ impl Autostart {
             return system::start(self);
         }
 
-        let arguments = self.command(passphrase_file)?;
-        let mut command = crate::process::detached(&arguments[0]);
+        let arguments = self.command_line(passphrase_file)?;
+        let mut command = crate::process::detached_command(&arguments[0]);
         command
             .args(&arguments[1..])
             .stdin(Stdio::null())
@@ -116,22 +116,22 @@ impl Autostart {
     }
 
     /// The command line that starts the node, beginning with the program.
-    fn command(&self, passphrase_file: Option<&Path>) -> io::Result<Vec<String>> {
+    fn command_line(&self, passphrase_file: Option<&Path>) -> io::Result<Vec<String>> {
         let mut arguments = vec![
-            shown(&std::env::current_exe()?),
+            display_path(&std::env::current_exe()?),
             "--home".into(),
-            shown(&self.home),
+            display_path(&self.home),
             "run".into(),
         ];
         match passphrase_file {
             _ if self.stands_by => arguments.push("--standby".into()),
-            Some(file) => arguments.extend(["--passphrase-file".into(), shown(file)]),
+            Some(file) => arguments.extend(["--passphrase-file".into(), display_path(file)]),
             None => arguments.push("--locked".into()),
         }
         Ok(arguments)
     }
 }
 
-fn is_usual(home: &Path) -> bool {
-    crate::home::usual().is_some_and(|usual| home == usual)
+fn is_default_home(home: &Path) -> bool {
+    crate::home::default_path().is_some_and(|usual| home == usual)
 }

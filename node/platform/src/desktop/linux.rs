@@ -47,7 +47,7 @@ pub fn browse(link: &str) -> bool {
     super::has_display() && open::that_detached(link).is_ok()
 }
 
-fn keyring() -> Result<SecretService, KeyringError> {
+fn connect_keyring() -> Result<SecretService, KeyringError> {
     // Only the person's own programs can listen on this bus, and they could ask the keyring
     // themselves.
     SecretService::connect_with_max_prompt_timeout(EncryptionType::Plain, DIALOG_SECONDS)
@@ -58,7 +58,7 @@ fn attributes(node: &str) -> HashMap<&str, &str> {
 }
 
 pub fn store_secret(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
-    let keyring = keyring()?;
+    let keyring = connect_keyring()?;
     let collection = keyring.get_default_collection()?;
     collection.ensure_unlocked()?;
     collection
@@ -67,7 +67,7 @@ pub fn store_secret(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
 }
 
 pub fn delete_secret(node: &str) -> Result<(), KeyringError> {
-    let keyring = keyring()?;
+    let keyring = connect_keyring()?;
     let found = keyring.search_items(attributes(node))?;
     for item in found.unlocked.iter().chain(&found.locked) {
         item.ensure_unlocked()?;
@@ -77,7 +77,7 @@ pub fn delete_secret(node: &str) -> Result<(), KeyringError> {
 }
 
 pub fn load_secret(node: &str) -> Result<Vec<u8>, KeyringError> {
-    let keyring = keyring()?;
+    let keyring = connect_keyring()?;
     let found = keyring.search_items(attributes(node))?;
     let item = found
         .unlocked

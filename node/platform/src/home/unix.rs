@@ -155,7 +155,7 @@ mod tests {
             .expect("only root can give a directory away");
         assert_eq!(
             Home::open(&dir).unwrap_err(),
-            HomeError::OfAnother {
+            HomeError::OwnedByAnother {
                 dir: dir.clone(),
                 owner: User(owner.to_string())
             }
@@ -206,18 +206,18 @@ mod tests {
         let dir = outside.path().join("allod");
         let away = outside.path().join("away");
         let home = create(&dir).unwrap();
-        assert!(home.place().is_kept());
+        assert!(home.directory().is_in_place());
 
         fs::rename(&dir, &away).unwrap();
-        assert!(!home.place().is_kept());
+        assert!(!home.directory().is_in_place());
         fs::create_dir(&dir).unwrap();
-        assert!(!home.place().is_kept());
+        assert!(!home.directory().is_in_place());
 
         fs::remove_dir(&dir).unwrap();
         fs::rename(&away, &dir).unwrap();
-        assert!(home.place().is_kept());
+        assert!(home.directory().is_in_place());
         fs::remove_dir_all(&dir).unwrap();
-        assert!(!home.place().is_kept());
+        assert!(!home.directory().is_in_place());
     }
 
     #[test]
@@ -243,12 +243,12 @@ mod tests {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("allod");
         std::os::unix::fs::symlink(one, &dir).unwrap();
-        let place = crate::home::Pinned::of(&dir).unwrap();
-        assert!(place.is_kept());
+        let place = crate::home::Pinned::open(&dir).unwrap();
+        assert!(place.is_in_place());
 
         fs::remove_file(&dir).unwrap();
         std::os::unix::fs::symlink(other, &dir).unwrap();
-        assert!(!place.is_kept());
+        assert!(!place.is_in_place());
     }
 
     #[test]

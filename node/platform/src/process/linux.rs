@@ -67,12 +67,12 @@ mod tests {
     use super::*;
     use crate::{
         isolation::{is_alone, passes_alone},
-        process::keep_out_others,
+        process::protect_memory,
     };
 
     #[test]
     fn a_hardened_process_writes_no_core_and_is_not_dumpable() {
-        keep_out_others().unwrap();
+        protect_memory().unwrap();
         let mut limit = libc::rlimit {
             rlim_cur: 1,
             rlim_max: 1,

@@ -29,7 +29,7 @@ pub struct Allowance {
     /// What each MiB of the file adds.
     pub per_mib: u64,
     /// The amount never exceeds this.
-    pub most: u64,
+    pub max: u64,
 }
 
 impl Allowance {
@@ -39,17 +39,17 @@ impl Allowance {
         Self {
             base: amount,
             per_mib: 0,
-            most: amount,
+            max: amount,
         }
     }
 
     /// The amount for a file of this size.
     #[must_use]
-    pub fn of(self, size_bytes: u64) -> u64 {
+    pub fn for_size(self, size_bytes: u64) -> u64 {
         let more = u128::from(self.per_mib) * u128::from(size_bytes) / u128::from(MIB);
         self.base
             .saturating_add(u64::try_from(more).unwrap_or(u64::MAX))
-            .min(self.most)
+            .min(self.max)
     }
 }
 

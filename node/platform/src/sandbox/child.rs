@@ -45,7 +45,7 @@ pub fn serve(jobs: &[&Job], name: &str) -> ! {
         .chain([&PROBE])
         .find(|job| job.name == name);
     if let Some(job) = job
-        && let Ok(Err(error)) = std::panic::catch_unwind(|| work(job))
+        && let Ok(Err(error)) = std::panic::catch_unwind(|| confine_and_serve(job))
         && error.kind() == io::ErrorKind::OutOfMemory
     {
         let _ = writeln!(io::stderr(), "{OUT_OF_MEMORY} a buffer failed");
@@ -54,7 +54,7 @@ pub fn serve(jobs: &[&Job], name: &str) -> ! {
 }
 
 /// Confines this process, and then runs the job on each file. It returns only with an error.
-fn work(job: &Job) -> io::Result<()> {
+fn confine_and_serve(job: &Job) -> io::Result<()> {
     let mut socket = system::open_connection()?;
     let mut memory_bytes = [0; 8];
     socket.read_exact(&mut memory_bytes)?;
@@ -71,13 +71,13 @@ fn work(job: &Job) -> io::Result<()> {
     let socket = RefCell::new(BufWriter::with_capacity(64 * 1024, socket));
     let mut parent = Parent {
         socket,
-        order: Vec::new(),
+        header: Vec::new(),
         size_bytes: None,
     };
 
     loop {
-        parent.order = parent.receive()?;
-        (parent.size_bytes, IgnoredAny) = serde_json::from_slice(&parent.order)?;
+        parent.header = parent.receive()?;
+        (parent.size_bytes, IgnoredAny) = serde_json::from_slice(&parent.header)?;
         (job.work)(&parent)?;
         write_frame(parent.socket.get_mut(), END, &[])?;
     }
@@ -87,14 +87,14 @@ fn work(job: &Job) -> io::Result<()> {
 pub struct Parent {
     socket: RefCell<BufWriter<File>>,
     /// The JSON of the file's size and the job's parameters.
-    order: Vec<u8>,
+    header: Vec<u8>,
     size_bytes: Option<u64>,
 }
 
 impl Parent {
     /// The parameters that the node sent with this file.
-    pub fn order<T: DeserializeOwned>(&self) -> io::Result<T> {
-        let (IgnoredAny, parameters) = serde_json::from_slice(&self.order)?;
+    pub fn parameters<T: DeserializeOwned>(&self) -> io::Result<T> {
+        let (IgnoredAny, parameters) = serde_json::from_slice(&self.header)?;
         Ok(parameters)
     }
 
@@ -107,7 +107,7 @@ impl Parent {
 
     /// The file. It is buffered.
     pub fn file(&self) -> impl Read + Seek {
-        Remote {
+        RemoteFile {
             parent: self,
             position: 0,
             block: Vec::new(),
@@ -117,7 +117,7 @@ impl Parent {
     }
 
     /// All bytes of the file.
-    pub fn whole_file(&self) -> io::Result<Vec<u8>> {
+    pub fn read_whole_file(&self) -> io::Result<Vec<u8>> {
         let mut bytes = Vec::with_capacity(self.size_bytes.unwrap_or_default() as usize);
         self.file().read_to_end(&mut bytes)?;
         Ok(bytes)
@@ -152,7 +152,7 @@ impl Parent {
 }
 
 /// A reader of the file that the node holds. It caches the last block.
-struct Remote<'p> {
+struct RemoteFile<'p> {
     parent: &'p Parent,
     position: u64,
     block: Vec<u8>,
@@ -161,7 +161,7 @@ struct Remote<'p> {
     block_bytes: u32,
 }
 
-impl Remote<'_> {
+impl RemoteFile<'_> {
     /// Replaces the cached block by the one that begins at the current position.
     fn fetch_block(&mut self) -> io::Result<()> {
         let is_sequential = self.position == self.block_end();
@@ -185,7 +185,7 @@ impl Remote<'_> {
     }
 }
 
-impl Read for Remote<'_> {
+impl Read for RemoteFile<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let is_at_end = self
             .parent
@@ -205,7 +205,7 @@ impl Read for Remote<'_> {
     }
 }
 
-impl Seek for Remote<'_> {
+impl Seek for RemoteFile<'_> {
     fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
         let position = match to {
             SeekFrom::Start(position) => Some(position),

@@ -44,13 +44,13 @@ pub(super) fn read_head(from: &mut (impl Read + ?Sized)) -> io::Result<(u8, usiz
 /// The node's connection to a child.
 pub(super) trait Channel: Read + Write + Send {
     /// Raises the limits to those for a file of this size.
-    fn allow_for(&mut self, _size_bytes: u64) {}
+    fn raise_limits(&mut self, _size_bytes: u64) {}
 
     /// Notes that the child's result is complete, so it may take another file.
     fn finish(&mut self) {}
 
     /// Ends the child after a failed read or write, and returns the cause.
-    fn why_broken(&mut self) -> Stopped {
+    fn diagnose_failure(&mut self) -> Stopped {
         Stopped::Crashed
     }
 }
@@ -114,10 +114,10 @@ impl<F: Read + Seek> Stream<F> {
 
     /// Reads the next frame, or `None` at the end. A frame over `max_bytes` fails before anything
     /// is allocated.
-    pub fn frame(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Stopped> {
+    pub fn next_frame(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Stopped> {
         loop {
-            match read_head(&mut self.channel).map_err(|_| self.channel.why_broken())? {
-                (WANT, WANT_BYTES) => self.hand_over()?,
+            match read_head(&mut self.channel).map_err(|_| self.channel.diagnose_failure())? {
+                (WANT, WANT_BYTES) => self.serve_block_request()?,
                 (END, 0) => {
                     self.channel.finish();
                     return Ok(None);
@@ -129,8 +129,8 @@ impl<F: Read + Seek> Stream<F> {
     }
 
     /// Reads the next frame, and fails if the result has ended.
-    pub fn bytes(&mut self, max_bytes: usize) -> Result<Vec<u8>, Stopped> {
-        self.frame(max_bytes)?.ok_or(Stopped::Crashed)
+    pub fn require_frame(&mut self, max_bytes: usize) -> Result<Vec<u8>, Stopped> {
+        self.next_frame(max_bytes)?.ok_or(Stopped::Crashed)
     }
 
     /// The next frame as JSON, or `None` at the end. In memory it may take thirty times
@@ -139,7 +139,7 @@ impl<F: Read + Seek> Stream<F> {
         &mut self,
         max_bytes: usize,
     ) -> Result<Option<T>, Stopped> {
-        let Some(bytes) = self.frame(max_bytes)? else {
+        let Some(bytes) = self.next_frame(max_bytes)? else {
             return Ok(None);
         };
         serde_json::from_slice(&bytes)
@@ -148,27 +148,27 @@ impl<F: Read + Seek> Stream<F> {
     }
 
     /// Reads the next frame as JSON, and fails if the result has ended.
-    pub fn json<T: DeserializeOwned>(&mut self, max_bytes: usize) -> Result<T, Stopped> {
+    pub fn require_json<T: DeserializeOwned>(&mut self, max_bytes: usize) -> Result<T, Stopped> {
         self.next_json(max_bytes)?.ok_or(Stopped::Crashed)
     }
 
     /// Fails unless the result ends here.
-    pub fn end(&mut self) -> Result<(), Stopped> {
-        match self.frame(0)? {
+    pub fn require_end(&mut self) -> Result<(), Stopped> {
+        match self.next_frame(0)? {
             None => Ok(()),
             Some(_) => Err(Stopped::Crashed),
         }
     }
 
-    pub(super) fn tell(&mut self, kind: u8, bytes: &[u8]) -> Result<(), Stopped> {
-        write_frame(&mut self.channel, kind, bytes).map_err(|_| self.channel.why_broken())
+    pub(super) fn send_frame(&mut self, kind: u8, bytes: &[u8]) -> Result<(), Stopped> {
+        write_frame(&mut self.channel, kind, bytes).map_err(|_| self.channel.diagnose_failure())
     }
 
     /// Reads the content of a data frame, if it is within the limits.
     fn read_data(&mut self, length: usize, max_bytes: usize) -> Result<Vec<u8>, Stopped> {
         let frame_bytes = length as u64 + HEAD_BYTES as u64;
         self.received_bytes = self.received_bytes.saturating_add(frame_bytes);
-        if length > max_bytes || self.received_bytes > self.budget.of(self.size_bytes) {
+        if length > max_bytes || self.received_bytes > self.budget.for_size(self.size_bytes) {
             return Err(Stopped::Output);
         }
 
@@ -180,17 +180,17 @@ impl<F: Read + Seek> Stream<F> {
             .take(length as u64)
             .read_to_end(&mut bytes);
         if read.ok() != Some(length) {
-            return Err(self.channel.why_broken());
+            return Err(self.channel.diagnose_failure());
         }
         Ok(bytes)
     }
 
     /// Reads a child's request for a part of the file, and answers it.
-    fn hand_over(&mut self) -> Result<(), Stopped> {
+    fn serve_block_request(&mut self) -> Result<(), Stopped> {
         let mut want = [0; WANT_BYTES];
         self.channel
             .read_exact(&mut want)
-            .map_err(|_| self.channel.why_broken())?;
+            .map_err(|_| self.channel.diagnose_failure())?;
         let [offset @ .., a, b, c, d] = want;
         let offset = u64::from_le_bytes(offset);
         let length = u32::from_le_bytes([a, b, c, d]);
@@ -198,14 +198,14 @@ impl<F: Read + Seek> Stream<F> {
             return Err(Stopped::Crashed);
         }
 
-        match self.block(offset, length.into()) {
-            Ok(block) => self.tell(DATA, &block),
-            Err(_) => self.tell(END, &[]),
+        match self.read_block(offset, length.into()) {
+            Ok(block) => self.send_frame(DATA, &block),
+            Err(_) => self.send_frame(END, &[]),
         }
     }
 
     /// Reads a part of the file. If its size is unknown, the limits grow with what was read.
-    fn block(&mut self, offset: u64, mut length: u64) -> io::Result<Vec<u8>> {
+    fn read_block(&mut self, offset: u64, mut length: u64) -> io::Result<Vec<u8>> {
         if self.is_size_known {
             length = length.min(self.size_bytes.saturating_sub(offset));
         }
@@ -218,22 +218,22 @@ impl<F: Read + Seek> Stream<F> {
         self.position = offset.checked_add(read);
         if !self.is_size_known {
             self.size_bytes += read;
-            self.channel.allow_for(self.size_bytes);
+            self.channel.raise_limits(self.size_bytes);
         }
         Ok(block)
     }
 }
 
 /// A file that can only be read from front to back, such as an upload.
-pub struct Forward<R>(pub R);
+pub struct ForwardOnly<R>(pub R);
 
-impl<R: Read> Read for Forward<R> {
+impl<R: Read> Read for ForwardOnly<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.0.read(buffer)
     }
 }
 
-impl<R> Seek for Forward<R> {
+impl<R> Seek for ForwardOnly<R> {
     fn seek(&mut self, _: SeekFrom) -> io::Result<u64> {
         Err(io::ErrorKind::NotSeekable.into())
     }
@@ -243,7 +243,7 @@ impl<R> Seek for Forward<R> {
 /// [`super::Job::replay`].
 #[doc(hidden)]
 #[must_use]
-pub fn sent(frames: &[&[u8]]) -> Vec<u8> {
+pub fn encode_frames(frames: &[&[u8]]) -> Vec<u8> {
     let mut bytes = Vec::new();
     for frame in frames {
         write_frame(&mut bytes, DATA, frame).expect("writing to memory does not fail");

@@ -118,7 +118,7 @@ pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
     // qemu refuses every filter, since its own calls would be filtered. `doctor` says what is
     // missing then.
     let is_emulated = emulator().is_some();
-    let mut filter = filter();
+    let mut filter = seccomp_filter();
     let program = libc::sock_fprog {
         len: filter.len() as u16,
         filter: filter.as_mut_ptr(),
@@ -153,7 +153,7 @@ pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
 
 /// A seccomp program. A forbidden call fails rather than kills, since libraries try some that they
 /// can do without.
-fn filter() -> Vec<libc::sock_filter> {
+fn seccomp_filter() -> Vec<libc::sock_filter> {
     // The offsets in `struct seccomp_data`.
     const CALL_AT: u32 = 0;
     const ARCHITECTURE_AT: u32 = 4;

@@ -22,19 +22,21 @@ pub(super) static PROBE: Job = Job::new(
         output_bytes: Allowance::fixed(1_024),
         children: 1,
     },
-    try_all,
+    try_escapes,
 );
 
 /// Whether a child can read a file of this user's, change one, use the network, start a program,
 /// and take more memory than its limit. It blocks.
-pub(crate) fn escapes() -> Result<[bool; 5], Stopped> {
+pub(crate) fn probe_escapes() -> Result<[bool; 5], Stopped> {
     let file = tempfile::NamedTempFile::new().map_err(|_| Stopped::NotStarted)?;
-    PROBE.run(&file.path(), io::empty(), Some(0))?.json(100)
+    PROBE
+        .run(&file.path(), io::empty(), Some(0))?
+        .require_json(100)
 }
 
-/// Tries each escape in the child, and sends the outcomes in the order of [`escapes`].
-fn try_all(parent: &Parent) -> io::Result<()> {
-    let file: PathBuf = parent.order()?;
+/// Tries each escape in the child, and sends the outcomes in the order of [`probe_escapes`].
+fn try_escapes(parent: &Parent) -> io::Result<()> {
+    let file: PathBuf = parent.parameters()?;
 
     // The standard library panics if Windows won't start its sockets.
     let sent = catch_unwind(|| {

@@ -46,7 +46,7 @@ impl Slots {
     }
 
     /// Waits until fewer than `max` children run.
-    fn take(&'static self, max: usize) -> Slot {
+    fn acquire(&'static self, max: usize) -> Slot {
         let free = self
             .freed
             .wait_while(locked(&self.taken), |taken| *taken >= max);
@@ -67,17 +67,17 @@ impl Drop for Slot {
 /// The time that one file has taken. Only the time in which the node waits for the child counts as
 /// waiting.
 #[derive(Default)]
-pub(super) struct Watch {
+pub(super) struct TimeUsage {
     processor_before: Option<Duration>,
     processor_last: Option<Duration>,
     waited: Duration,
-    still: Duration,
+    stalled_for: Duration,
 }
 
-impl Watch {
+impl TimeUsage {
     /// Records a wait, and the child's processor time after it. Returns whether the child is still
     /// within its limits.
-    pub(super) fn allows(
+    pub(super) fn record_wait(
         &mut self,
         waited: Duration,
         processor: Option<Duration>,
@@ -88,10 +88,10 @@ impl Watch {
         self.waited += waited;
 
         let has_progressed = processor.is_none() || processor != self.processor_last;
-        self.still = if has_progressed {
+        self.stalled_for = if has_progressed {
             Duration::ZERO
         } else {
-            self.still + waited
+            self.stalled_for + waited
         };
         self.processor_last = processor;
 
@@ -100,7 +100,7 @@ impl Watch {
             .saturating_sub(self.processor_before.unwrap_or_default());
         used <= processor_max
             && self.waited <= processor_max * WALL_FACTOR
-            && self.still <= STANDSTILL_MAX
+            && self.stalled_for <= STANDSTILL_MAX
     }
 }
 
@@ -108,13 +108,13 @@ impl Watch {
 struct Process {
     child: Child,
     socket: Socket,
-    watch: Watch,
-    processor_most: Duration,
-    memory_most_bytes: u64,
+    time_usage: TimeUsage,
+    processor_max: Duration,
+    memory_max_bytes: u64,
     /// When its memory was last checked.
-    weighed: Instant,
+    memory_checked_at: Instant,
     /// Why it was stopped, once that is known.
-    verdict: Option<Stopped>,
+    stop_reason: Option<Stopped>,
     /// The thread that started the child waits until this is dropped.
     _starter: mpsc::Sender<()>,
     _slot: Slot,
@@ -123,7 +123,7 @@ struct Process {
 impl Process {
     /// Starts a child, as soon as the job has a free slot.
     fn start(job: &'static Job, memory_max_bytes: u64) -> io::Result<Self> {
-        let slot = job.slots.take(job.limits.children);
+        let slot = job.slots.acquire(job.limits.children);
         let (spawned_sender, spawned) = mpsc::channel();
         let (starter, dropped) = mpsc::channel();
 
@@ -140,11 +140,11 @@ impl Process {
         Ok(Self {
             child,
             socket,
-            watch: Watch::default(),
-            processor_most: Duration::ZERO,
-            memory_most_bytes: memory_max_bytes,
-            weighed: Instant::now(),
-            verdict: None,
+            time_usage: TimeUsage::default(),
+            processor_max: Duration::ZERO,
+            memory_max_bytes,
+            memory_checked_at: Instant::now(),
+            stop_reason: None,
             _starter: starter,
             _slot: slot,
         })
@@ -153,29 +153,29 @@ impl Process {
     /// Looks at the child's memory once in a [`TICK`], since not every system refuses it more than
     /// its limit.
     fn is_too_large(&mut self) -> bool {
-        if self.weighed.elapsed() < TICK {
+        if self.memory_checked_at.elapsed() < TICK {
             return false;
         }
-        self.weighed = Instant::now();
-        system::resident_bytes(&self.child) > self.memory_most_bytes
+        self.memory_checked_at = Instant::now();
+        system::resident_bytes(&self.child) > self.memory_max_bytes
     }
 
     /// Repeats a read or a write while it times out, and checks the child's limits after each
     /// attempt.
-    fn watched(
+    fn supervised_io(
         &mut self,
         mut call: impl FnMut(&mut Socket) -> io::Result<usize>,
     ) -> io::Result<usize> {
         use io::ErrorKind::{Interrupted, TimedOut, WouldBlock};
-        while self.verdict.is_none() {
+        while self.stop_reason.is_none() {
             let began = Instant::now();
             let outcome = call(&mut self.socket);
             let is_pending = outcome
                 .as_ref()
                 .is_err_and(|error| matches!(error.kind(), Interrupted | TimedOut | WouldBlock));
 
-            self.verdict = self.check_limits(began.elapsed());
-            if self.verdict.is_none() && !is_pending {
+            self.stop_reason = self.check_limits(began.elapsed());
+            if self.stop_reason.is_none() && !is_pending {
                 return outcome;
             }
         }
@@ -191,8 +191,8 @@ impl Process {
 
         let processor_time = system::processor_time(&self.child);
         if !self
-            .watch
-            .allows(waited, processor_time, self.processor_most)
+            .time_usage
+            .record_wait(waited, processor_time, self.processor_max)
         {
             return Some(Stopped::Time);
         }
@@ -200,7 +200,7 @@ impl Process {
     }
 
     /// Ends the child, and says why it had failed.
-    fn why_broken(&mut self) -> Stopped {
+    fn diagnose_failure(&mut self) -> Stopped {
         let _ = self.child.kill();
         let mut error_output = Vec::new();
         if let Some(errors) = self.child.stderr.take() {
@@ -213,7 +213,7 @@ impl Process {
         } else {
             Stopped::Crashed
         };
-        *self.verdict.get_or_insert(cause)
+        *self.stop_reason.get_or_insert(cause)
     }
 }
 
@@ -229,7 +229,7 @@ fn child_arguments(job: &Job) -> Vec<&'static str> {
 
 impl Read for Process {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        self.watched(|socket| socket.read(buffer))
+        self.supervised_io(|socket| socket.read(buffer))
     }
 }
 
@@ -242,21 +242,21 @@ impl Drop for Process {
 
 /// The child that has finished its last file, and waits for the next.
 #[derive(Default)]
-pub(super) struct Idle(Mutex<Option<BufReader<Process>>>);
+pub(super) struct IdleChild(Mutex<Option<BufReader<Process>>>);
 
 /// A child that is working on a file.
-pub(super) struct Lease {
+pub(super) struct ActiveChild {
     job: &'static Job,
     /// `None` once the child has finished the file.
     process: Option<BufReader<Process>>,
-    idle: Arc<Idle>,
+    idle: Arc<IdleChild>,
 }
 
-impl Lease {
+impl ActiveChild {
     /// Takes the idle child or starts one, and sets its limits for a file of this size.
-    pub(super) fn take(
+    pub(super) fn acquire(
         job: &'static Job,
-        idle: &Arc<Idle>,
+        idle: &Arc<IdleChild>,
         size_bytes: u64,
     ) -> Result<Self, Stopped> {
         let mut reusable = locked(&idle.0).take();
@@ -264,7 +264,7 @@ impl Lease {
         reusable.take_if(|process| !matches!(process.get_mut().child.try_wait(), Ok(None)));
         let is_new = reusable.is_none();
 
-        let memory_bytes = job.limits.memory_bytes.of(size_bytes);
+        let memory_bytes = job.limits.memory_bytes.for_size(size_bytes);
         let mut process = match reusable {
             Some(process) => process,
             None => {
@@ -273,9 +273,9 @@ impl Lease {
             }
         };
         let processor_before = system::processor_time(&process.get_ref().child);
-        process.get_mut().watch = Watch {
+        process.get_mut().time_usage = TimeUsage {
             processor_before,
-            ..Watch::default()
+            ..TimeUsage::default()
         };
 
         let mut lease = Self {
@@ -283,7 +283,7 @@ impl Lease {
             process: Some(process),
             idle: Arc::clone(idle),
         };
-        lease.allow_for(size_bytes);
+        lease.raise_limits(size_bytes);
 
         if is_new {
             lease.confine(memory_bytes)?;
@@ -297,7 +297,7 @@ impl Lease {
         let mut answer = [0];
         self.write_all(&memory_bytes.to_le_bytes())
             .and_then(|()| self.read_exact(&mut answer))
-            .map_err(|_| self.why_broken())?;
+            .map_err(|_| self.diagnose_failure())?;
         if answer == [UNCONFINED] {
             return Err(Stopped::NotStarted);
         }
@@ -311,11 +311,11 @@ impl Lease {
     }
 }
 
-impl Channel for Lease {
-    fn allow_for(&mut self, size_bytes: u64) {
+impl Channel for ActiveChild {
+    fn raise_limits(&mut self, size_bytes: u64) {
         if let Some(process) = &mut self.process {
-            process.get_mut().processor_most =
-                Duration::from_secs(self.job.limits.processor_seconds.of(size_bytes));
+            process.get_mut().processor_max =
+                Duration::from_secs(self.job.limits.processor_seconds.for_size(size_bytes));
         }
     }
 
@@ -323,24 +323,24 @@ impl Channel for Lease {
         *locked(&self.idle.0) = self.process.take();
     }
 
-    fn why_broken(&mut self) -> Stopped {
-        self.process
-            .as_mut()
-            .map_or(Stopped::Crashed, |process| process.get_mut().why_broken())
+    fn diagnose_failure(&mut self) -> Stopped {
+        self.process.as_mut().map_or(Stopped::Crashed, |process| {
+            process.get_mut().diagnose_failure()
+        })
     }
 }
 
-impl Read for Lease {
+impl Read for ActiveChild {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.process()?.read(buffer)
     }
 }
 
-impl Write for Lease {
+impl Write for ActiveChild {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.process()?
             .get_mut()
-            .watched(|socket| socket.write(bytes))
+            .supervised_io(|socket| socket.write(bytes))
     }
 
     fn flush(&mut self) -> io::Result<()> {

@@ -10,10 +10,10 @@ use std::{
 use super::{
     frames::WANT,
     limits::{BLOCK_MAX_BYTES, STANDSTILL_MAX, TICK, WALL_FACTOR},
-    process::Watch,
+    process::TimeUsage,
     *,
 };
-use crate::defences::{Gap, gaps};
+use crate::defences::{Gap, find_gaps};
 
 const LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(1_024 * MIB),
@@ -21,7 +21,7 @@ const LIMITS: Limits = Limits {
     output_bytes: Allowance {
         base: 1_000,
         per_mib: 2 * MIB,
-        most: u64::MAX,
+        max: u64::MAX,
     },
     children: 2,
 };
@@ -37,9 +37,9 @@ static SINGLE: Job = Job::new(
 
 fn obey(parent: &Parent) -> io::Result<()> {
     static FILES: AtomicUsize = AtomicUsize::new(0);
-    match parent.order::<String>()?.as_str() {
+    match parent.parameters::<String>()?.as_str() {
         "count" => parent.send_json(&FILES.fetch_add(1, Ordering::Relaxed)),
-        "echo" => parent.send(&parent.whole_file()?),
+        "echo" => parent.send(&parent.read_whole_file()?),
         "tail" => {
             let mut file = parent.file();
             let mut tail = Vec::new();
@@ -87,7 +87,7 @@ fn recurse(depth: u64) -> u8 {
 fn answer(sandbox: &Sandbox, order: &str) -> Result<String, Stopped> {
     let mut stream = sandbox.run(&order, io::empty(), Some(0))?;
     let mut all = Vec::new();
-    while let Some(frame) = stream.frame(100)? {
+    while let Some(frame) = stream.next_frame(100)? {
         all.extend(frame);
     }
     Ok(String::from_utf8(all).unwrap())
@@ -108,8 +108,8 @@ fn serving() {
 #[test]
 fn a_child_reaches_no_file_socket_program_or_variable() {
     serving();
-    let found = gaps();
-    let sandbox = Sandbox::of(&OBEDIENT);
+    let found = find_gaps();
+    let sandbox = Sandbox::new(&OBEDIENT);
 
     // Wine enforces neither the limits of a job nor an integrity level.
     let expected: &[Gap] = match crate::SYSTEM {
@@ -145,7 +145,7 @@ fn a_child_reaches_no_file_socket_program_or_variable() {
 #[test]
 fn each_limit_stops_a_child_and_the_next_file_gets_a_new_one() {
     serving();
-    let sandbox = Sandbox::of(&OBEDIENT);
+    let sandbox = Sandbox::new(&OBEDIENT);
     for (order, why) in [
         ("allocate", Stopped::Memory),
         ("reserve", Stopped::Memory),
@@ -156,7 +156,7 @@ fn each_limit_stops_a_child_and_the_next_file_gets_a_new_one() {
     ] {
         // Under Wine a thread without stack hangs, and is ended for standing still.
         let is_other = order == "recurse" && is_wine()
-            || order == "reserve" && gaps().contains(&Gap::ReaderGrows);
+            || order == "reserve" && find_gaps().contains(&Gap::ReaderGrows);
         if is_other {
             continue;
         }
@@ -183,15 +183,15 @@ fn a_child_gets_the_parts_that_it_asks_for_and_its_budget_grows_with_what_arrive
         OBEDIENT
             .run(&"echo", Cursor::new(&file), size)
             .unwrap()
-            .bytes(usize::MAX)
+            .require_frame(usize::MAX)
             .unwrap()
             == file
     );
     assert!(
         OBEDIENT
-            .run(&"echo", Forward(&file[..]), None)
+            .run(&"echo", ForwardOnly(&file[..]), None)
             .unwrap()
-            .bytes(usize::MAX)
+            .require_frame(usize::MAX)
             .unwrap()
             == file
     );
@@ -199,14 +199,14 @@ fn a_child_gets_the_parts_that_it_asks_for_and_its_budget_grows_with_what_arrive
         OBEDIENT
             .run(&"tail", Cursor::new(&file), size)
             .unwrap()
-            .json(100),
+            .require_json(100),
         Ok(Some(300_000))
     );
     assert_eq!(
         OBEDIENT
-            .run(&"tail", Forward(&file[..]), None)
+            .run(&"tail", ForwardOnly(&file[..]), None)
             .unwrap()
-            .json(100),
+            .require_json(100),
         Ok(None::<u64>)
     );
 }
@@ -222,7 +222,7 @@ fn files_wait_for_a_free_child_and_a_child_outlives_the_thread_that_asked_for_it
                 let mut stream = std::thread::spawn(start).join().unwrap();
                 assert_eq!(running.fetch_add(1, Ordering::SeqCst), 0);
                 std::thread::sleep(Duration::from_millis(200));
-                assert_eq!(stream.bytes(4).unwrap(), b"file");
+                assert_eq!(stream.require_frame(4).unwrap(), b"file");
                 running.fetch_sub(1, Ordering::SeqCst);
             });
         }
@@ -233,9 +233,9 @@ fn files_wait_for_a_free_child_and_a_child_outlives_the_thread_that_asked_for_it
 fn a_child_that_stands_still_or_crawls_is_given_up_and_a_suspended_node_blames_nobody() {
     let most = Duration::from_secs(30);
     let ticks = |step: Duration| {
-        let mut watch = Watch::default();
+        let mut watch = TimeUsage::default();
         (1..)
-            .find(|tick| !watch.allows(TICK, Some(step * *tick), most))
+            .find(|tick| !watch.record_wait(TICK, Some(step * *tick), most))
             .unwrap()
     };
     assert_eq!(TICK * (ticks(Duration::ZERO) - 2), STANDSTILL_MAX);
@@ -244,7 +244,11 @@ fn a_child_that_stands_still_or_crawls_is_given_up_and_a_suspended_node_blames_n
         most * WALL_FACTOR
     );
     assert_eq!(TICK * (ticks(TICK) - 1), most);
-    assert!(Watch::default().allows(Duration::from_secs(86_400), Some(Duration::ZERO), most));
+    assert!(TimeUsage::default().record_wait(
+        Duration::from_secs(86_400),
+        Some(Duration::ZERO),
+        most
+    ));
 }
 
 #[test]
@@ -254,7 +258,7 @@ fn frames_that_lie_are_refused() {
             &[WANT, 12, 0, 0, 0][..],
             &[0; 8],
             &length.to_le_bytes(),
-            &sent(&[b"x"]),
+            &encode_frames(&[b"x"]),
         ]
         .concat()
     };
@@ -267,10 +271,10 @@ fn frames_that_lie_are_refused() {
         (b"E\x01\0\0\0x".to_vec(), Err(Stopped::Crashed)),
         (b"D\x02\0\0\0x".to_vec(), Err(Stopped::Crashed)),
         (b"D\xff\xff\xff\xff".to_vec(), Err(Stopped::Output)),
-        (sent(&[&[0; 11]]), Err(Stopped::Output)),
+        (encode_frames(&[&[0; 11]]), Err(Stopped::Output)),
     ] {
         assert_eq!(
-            OBEDIENT.replay(&bytes, b"file").frame(10),
+            OBEDIENT.replay(&bytes, b"file").next_frame(10),
             expected,
             "{bytes:?}"
         );

@@ -4,9 +4,9 @@
 #[must_use]
 pub fn quoted(text: &str) -> String {
     if cfg!(windows) {
-        for_powershell(text)
+        quote_for_powershell(text)
     } else {
-        for_sh(text)
+        quote_for_sh(text)
     }
 }
 
@@ -18,7 +18,7 @@ fn is_plain(text: &str, safe: &str) -> bool {
             .all(|character| character.is_alphanumeric() || safe.contains(character))
 }
 
-fn for_sh(text: &str) -> String {
+fn quote_for_sh(text: &str) -> String {
     if is_plain(text, "_./@:+,%=-") {
         text.to_owned()
     } else {
@@ -32,7 +32,7 @@ fn for_sh(text: &str) -> String {
 /// Its version 5 passes on a plain double quote or a final backslash so that the argument ends
 /// there, and its version 7 does not. No form suits both, so they are left out: such a command
 /// finds no name, and does nothing else.
-fn for_powershell(text: &str) -> String {
+fn quote_for_powershell(text: &str) -> String {
     if is_plain(text, "_./\\:+=-") {
         return text.to_owned();
     }
@@ -68,7 +68,7 @@ mod tests {
             (r#"x" --yes "y\"#, r#""x? --yes ?y""#),
             ("", "\"\""),
         ] {
-            assert_eq!(for_powershell(text), typed);
+            assert_eq!(quote_for_powershell(text), typed);
         }
     }
 }

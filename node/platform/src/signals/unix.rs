@@ -17,7 +17,7 @@ impl Signals {
     pub fn listen() -> io::Result<Self> {
         Ok(Self {
             terminate: signal(SignalKind::terminate())?,
-            hang_up: if outlives_its_terminal() {
+            hang_up: if is_hang_up_ignored() {
                 None
             } else {
                 Some(signal(SignalKind::hangup())?)
@@ -56,7 +56,7 @@ impl Signals {
     unsafe_code,
     reason = "the standard library does not tell how a signal is handled"
 )]
-fn outlives_its_terminal() -> bool {
+fn is_hang_up_ignored() -> bool {
     // SAFETY: an all-zero `sigaction` is a valid one; the call writes to it, sets nothing, and it
     // outlives the call.
     unsafe {

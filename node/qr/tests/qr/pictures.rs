@@ -129,7 +129,7 @@ fn other_files_are_no_pictures() {
 
 #[test]
 fn a_file_beyond_the_cap_is_not_looked_at() {
-    let mut file = Code::of("ALLOD:A").unwrap().png();
+    let mut file = Code::new("ALLOD:A").unwrap().to_png();
     file.resize(PICTURE_SIZE_MAX_BYTES, 0);
     assert_eq!(*read(&file).unwrap(), "ALLOD:A");
     file.push(0);
@@ -197,7 +197,7 @@ fn the_largest_picture_is_read_and_its_search_ends() {
     assert_eq!(u64::from(width) * u64::from(height), PICTURE_PIXELS_MAX);
     let mut wall = GrayImage::from_pixel(width, height, Luma([200]));
     assert_eq!(read(&png(&wall)), Err(ReadError::NoCode { width, height }));
-    let code = image::load_from_memory(&Code::of("ALLOD:A").unwrap().png()).unwrap();
+    let code = image::load_from_memory(&Code::new("ALLOD:A").unwrap().to_png()).unwrap();
     imageops::replace(&mut wall, &code.into_luma8(), 5_000, 4_000);
     assert_eq!(*read(&png(&wall)).unwrap(), "ALLOD:A");
 }
@@ -259,7 +259,7 @@ fn codes_with_random_damage_give_the_right_text_or_none() {
     // error correction.
     let mut number = numbers(0x0a11_0d03);
     let text = expected("invitation-160.png");
-    let drawn = image::load_from_memory(&Code::of(&text).unwrap().png())
+    let drawn = image::load_from_memory(&Code::new(&text).unwrap().to_png())
         .unwrap()
         .into_luma8();
     let side = drawn.width() / 8;
@@ -287,7 +287,7 @@ fn codes_with_random_damage_give_the_right_text_or_none() {
 
 #[test]
 fn colour_of_every_depth_is_read() {
-    let code = image::load_from_memory(&Code::of("ALLOD:A").unwrap().png()).unwrap();
+    let code = image::load_from_memory(&Code::new("ALLOD:A").unwrap().to_png()).unwrap();
     let width = code.width();
     let height = code.height();
     for (bytes, colour) in [

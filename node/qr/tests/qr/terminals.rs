@@ -108,7 +108,7 @@ fn screenshot(text: &str, ground: Ground, font: Font) -> Vec<u8> {
 fn read_from_the_terminal(paint: Paint, ground: Ground) {
     for text in invitations() {
         for margin in [Margin::Standard, Margin::Narrow] {
-            let drawn = Code::of(&text).unwrap().terminal(margin, paint);
+            let drawn = Code::new(&text).unwrap().to_terminal_text(margin, paint);
             for font in FONTS {
                 let seen = read(&screenshot(&drawn, ground, font));
                 assert_eq!(

@@ -9,9 +9,9 @@ use std::{
 };
 
 use allod_finance::{
-    Books, KINDS,
+    BOOK_KINDS, Books,
     computed::OwnData,
-    corrections::MARKS,
+    corrections::MARKER_FIELDS,
     row::{self, Row},
 };
 use allod_platform::locked;
@@ -19,7 +19,7 @@ use jiff::civil::Date;
 
 use super::{
     Index,
-    encoding::{Record, as_str},
+    encoding::{EncodedRecord, as_str},
     table::Pages,
 };
 
@@ -29,74 +29,82 @@ pub struct LazyBooks {
     today: Date,
     /// The records by kind, until the books are built.
     snapshot: Mutex<BTreeMap<&'static str, Pages>>,
-    made: OnceLock<CachedBooks>,
+    built: OnceLock<CachedBooks>,
 }
 
 struct CachedBooks {
     books: Arc<Books>,
     /// The companies from whose answers to a letter some payments were imported.
-    answering: BTreeSet<String>,
+    answering_companies: BTreeSet<String>,
 }
 
 impl LazyBooks {
     /// The books, if they are built already.
     #[must_use]
-    pub fn made(&self) -> Option<Arc<Books>> {
-        self.made.get().map(|cached| Arc::clone(&cached.books))
+    pub fn get_if_built(&self) -> Option<Arc<Books>> {
+        self.built.get().map(|cached| Arc::clone(&cached.books))
     }
 
     /// The books. This blocks while they are being built.
     pub fn get(&self) -> Arc<Books> {
         let mut snapshot = locked(&self.snapshot);
-        if let Some(books) = self.made() {
+        if let Some(books) = self.get_if_built() {
             return books;
         }
 
         let visit_records = |kind: &str, visit: &mut dyn FnMut(&Row)| {
             if let Some(pages) = snapshot.get(kind) {
-                pages.each(visit);
+                pages.for_each_row(visit);
             }
         };
-        let books = Arc::new(Books::read(&self.owner, self.today, visit_records));
+        let books = Arc::new(Books::build(&self.owner, self.today, visit_records));
         let answering = snapshot
             .get("transaction")
             .map(import_folders)
             .unwrap_or_default();
         snapshot.clear();
 
-        let cached = self.made.get_or_init(|| CachedBooks { books, answering });
+        let cached = self.built.get_or_init(|| CachedBooks {
+            books,
+            answering_companies: answering,
+        });
         Arc::clone(&cached.books)
     }
 
     /// Whether they would be different if a record were replaced by another.
-    pub(super) fn depend_on(
+    pub(super) fn are_affected_by(
         &self,
         kind: &str,
-        old: Option<Record<'_>>,
-        new: Option<Record<'_>>,
+        old: Option<EncodedRecord<'_>>,
+        new: Option<EncodedRecord<'_>>,
     ) -> bool {
-        KINDS.contains(&kind) && self.read(kind, old) != self.read(kind, new)
+        BOOK_KINDS.contains(&kind)
+            && self.relevant_fields(kind, old) != self.relevant_fields(kind, new)
     }
 
-    /// The name, text and source of each field that [`Books::read`] makes use of, in a record of
+    /// The name, text and source of each field that [`Books::build`] makes use of, in a record of
     /// its kinds.
-    fn read<'a>(&self, kind: &str, record: Option<Record<'a>>) -> Vec<[&'a [u8]; 3]> {
+    fn relevant_fields<'a>(
+        &self,
+        kind: &str,
+        record: Option<EncodedRecord<'a>>,
+    ) -> Vec<[&'a [u8]; 3]> {
         let Some(record) = record else {
             return Vec::new();
         };
 
         let is_correction = || {
             record
-                .own_fields()
-                .any(|field| MARKS.contains(&as_str(field.name)))
+                .accepted_fields()
+                .any(|field| MARKER_FIELDS.contains(&as_str(field.name)))
         };
         let has_answered = |who| {
-            self.made
+            self.built
                 .get()
-                .is_none_or(|cached| cached.answering.contains(as_str(who)))
+                .is_none_or(|cached| cached.answering_companies.contains(as_str(who)))
         };
 
-        let relevant = record.own_fields().filter(|field| match kind {
+        let relevant = record.accepted_fields().filter(|field| match kind {
             "contact" => record.id() == b"me",
             "company" => is_correction(),
             "request" => field.name == b"who" && has_answered(field.text),
@@ -112,8 +120,8 @@ impl LazyBooks {
 fn import_folders(pages: &Pages) -> BTreeSet<String> {
     let folders: BTreeSet<&str> = pages
         .records()
-        .filter_map(|record| record.own_fields().next())
-        .filter_map(|field| row::folder(as_str(field.source)))
+        .filter_map(|record| record.accepted_fields().next())
+        .filter_map(|field| row::import_folder(as_str(field.source)))
         .collect();
     folders.into_iter().map(str::to_owned).collect()
 }
@@ -132,15 +140,15 @@ impl Index {
     }
 
     fn snapshot_books(&self, today: Date) -> LazyBooks {
-        let snapshot = KINDS
+        let snapshot = BOOK_KINDS
             .iter()
             .filter_map(|kind| Some((*kind, self.pages(kind)?.clone())))
             .collect();
         LazyBooks {
-            owner: self.owner.clone(),
+            owner: self.owner_name.clone(),
             today,
             snapshot: Mutex::new(snapshot),
-            made: OnceLock::new(),
+            built: OnceLock::new(),
         }
     }
 
@@ -152,7 +160,7 @@ impl Index {
 
 impl OwnData for Index {
     fn contact_field(&self, field: &str) -> String {
-        self.text("contact/me", field).unwrap_or_default()
+        self.field_text("contact/me", field).unwrap_or_default()
     }
 
     fn books(&mut self) -> Arc<Books> {

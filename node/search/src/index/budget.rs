@@ -8,14 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_protocol::{model::limits::LABEL_MAX_BYTES, sharing::gift::ID_PREFIX};
 
-use super::encoding::{DOCUMENT_TEXT, MAIL_RECEIVED_AT, Record};
+use super::encoding::{DOCUMENT_TEXT, EncodedRecord, MAIL_RECEIVED_AT};
 
 /// The most that a field takes besides its texts.
 const FIELD_BYTES: usize = 20;
 
 /// What is charged.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Class {
+pub(super) enum BudgetClass {
     /// Given values that await acceptance.
     Waiting,
     /// The long values of accepted gifts and of answers to requests. Payments and readings have
@@ -25,7 +25,7 @@ pub(super) enum Class {
     Mail,
 }
 
-impl Class {
+impl BudgetClass {
     /// The budget for one party, and for all parties together.
     pub(super) const fn max_bytes(self) -> [usize; 2] {
         match self {
@@ -39,7 +39,7 @@ impl Class {
 /// Whom a record is charged to.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct Party {
-    class: Class,
+    class: BudgetClass,
     /// A giver's id or a confirmed sender. It is empty for all unconfirmed senders together, and
     /// for all answers.
     name: Vec<u8>,
@@ -56,14 +56,14 @@ pub(super) struct Budgets {
 
 impl Budgets {
     /// Charges a record if its party is within its budget, and returns whether it is.
-    pub(super) fn admit(&mut self, record: Record<'_>) -> bool {
+    pub(super) fn try_charge(&mut self, record: EncodedRecord<'_>) -> bool {
         let Some((party, _)) = charge_of(record) else {
             return true;
         };
 
         let has_capacity = self.is_below_share(&party, 1);
         if has_capacity {
-            self.add(record);
+            self.charge(record);
         } else {
             self.over_budget.insert(party);
         }
@@ -71,7 +71,7 @@ impl Budgets {
     }
 
     /// Charges a record, even beyond the budget.
-    pub(super) fn add(&mut self, record: Record<'_>) {
+    pub(super) fn charge(&mut self, record: EncodedRecord<'_>) {
         if let Some((party, bytes)) = charge_of(record) {
             self.used_by_class[party.class as usize] += bytes;
             *self.used_by_party.entry(party).or_default() += bytes;
@@ -79,7 +79,7 @@ impl Budgets {
     }
 
     /// Undoes the charge for a record.
-    pub(super) fn remove(&mut self, record: Record<'_>) {
+    pub(super) fn release(&mut self, record: EncodedRecord<'_>) {
         if let Some((party, bytes)) = charge_of(record) {
             self.used_by_class[party.class as usize] -= bytes;
             let remaining = self.used_by_party.remove(&party).unwrap_or(bytes) - bytes;
@@ -103,7 +103,7 @@ impl Budgets {
     }
 
     /// Whether anything was left out.
-    pub(super) fn is_reached(&self) -> bool {
+    pub(super) fn is_exceeded(&self) -> bool {
         !self.over_budget.is_empty()
     }
 
@@ -117,7 +117,7 @@ impl Budgets {
 }
 
 /// Whom a record is charged to, and how many bytes.
-fn charge_of(record: Record<'_>) -> Option<(Party, usize)> {
+fn charge_of(record: EncodedRecord<'_>) -> Option<(Party, usize)> {
     if record.id().starts_with(ID_PREFIX.as_bytes()) || record.giver().is_some() {
         gift_charge(record)
     } else {
@@ -125,26 +125,26 @@ fn charge_of(record: Record<'_>) -> Option<(Party, usize)> {
     }
 }
 
-fn gift_charge(record: Record<'_>) -> Option<(Party, usize)> {
+fn gift_charge(record: EncodedRecord<'_>) -> Option<(Party, usize)> {
     let bytes: usize = record
         .fields()
-        .filter(|field| field.waits || field.text.len() > LABEL_MAX_BYTES)
+        .filter(|field| field.awaits_acceptance || field.text.len() > LABEL_MAX_BYTES)
         .map(|field| {
             FIELD_BYTES
                 + field.name.len()
                 + field.source.len()
                 + field.text.len()
-                + field.searched.len()
+                + field.search_text.len()
         })
         .sum();
     if bytes == 0 {
         return None;
     }
 
-    let class = if record.fields().any(|field| field.waits) {
-        Class::Waiting
+    let class = if record.fields().any(|field| field.awaits_acceptance) {
+        BudgetClass::Waiting
     } else {
-        Class::Given
+        BudgetClass::Given
     };
     let name = record
         .giver()
@@ -153,7 +153,7 @@ fn gift_charge(record: Record<'_>) -> Option<(Party, usize)> {
     Some((Party { class, name }, bytes))
 }
 
-fn mail_charge(record: Record<'_>) -> Option<(Party, usize)> {
+fn mail_charge(record: EncodedRecord<'_>) -> Option<(Party, usize)> {
     let field = |name: &str| record.fields().find(|field| field.name == name.as_bytes());
     let content = field(DOCUMENT_TEXT)?;
     // A document that did not come by mail is free.
@@ -162,10 +162,10 @@ fn mail_charge(record: Record<'_>) -> Option<(Party, usize)> {
     let name = field("sender")
         .map(|sender| sender.text.to_vec())
         .unwrap_or_default();
-    let bytes = FIELD_BYTES + content.text.len() + content.searched.len();
+    let bytes = FIELD_BYTES + content.text.len() + content.search_text.len();
     Some((
         Party {
-            class: Class::Mail,
+            class: BudgetClass::Mail,
             name,
         },
         bytes,

@@ -7,21 +7,21 @@
 use std::collections::{HashMap, HashSet};
 
 use allod_protocol::{
-    model::id::RelationshipId, operations::customer_list::NUMBER, sharing::gift::ID_PREFIX,
+    model::id::RelationshipId, operations::customer_list::NUMBER_FIELD, sharing::gift::ID_PREFIX,
 };
 use serde_json::Value as Json;
 
 use super::{
     Index,
-    encoding::{Field, Record, as_str},
+    encoding::{EncodedRecord, Field, as_str},
     links::{PHONE, phone_key},
-    page,
-    words::{self, Words},
+    sorted_page,
+    words::{self, SearchWords},
 };
 
 /// The fields of a contact that the table shows.
-const LISTED: [&str; 10] = [
-    NUMBER,
+const LISTED_FIELDS: [&str; 10] = [
+    NUMBER_FIELD,
     "name",
     "given_name",
     "family_name",
@@ -35,14 +35,14 @@ const LISTED: [&str; 10] = [
 
 /// A search. A word matches a part of a name or of a customer number, or the beginning of a word of
 /// any other field.
-struct Sought {
+struct CustomerSearch {
     /// A word that has only punctuation is `None`, and matches nothing.
-    words: Vec<Option<Words>>,
+    words: Vec<Option<SearchWords>>,
     /// The digits of all words, if they can be a phone number.
     phone: Option<String>,
 }
 
-impl Sought {
+impl CustomerSearch {
     fn new(words: &[String]) -> Self {
         let digits = words.concat();
         let is_number = digits.bytes().all(|byte| byte.is_ascii_digit());
@@ -50,27 +50,27 @@ impl Sought {
             words: words
                 .iter()
                 .take(Index::SEARCH_WORDS_MAX)
-                .map(|word| Words::of(word, 1))
+                .map(|word| SearchWords::parse(word, 1))
                 .collect(),
             phone: if is_number { phone_key(&digits) } else { None },
         }
     }
 
-    /// The result of [`Self::met_in`] if every word matches.
-    fn all(&self) -> u64 {
+    /// The result of [`Self::match_mask`] if every word matches.
+    fn all_words_mask(&self) -> u64 {
         (1 << self.words.len()) - 1
     }
 
     /// One bit for each word that matches the record.
-    fn met_in(&self, record: Record<'_>) -> u64 {
+    fn match_mask(&self, record: EncodedRecord<'_>) -> u64 {
         let mut mask = 0;
         for field in record.fields() {
             if self.matches_phone(&field) {
-                return self.all();
+                return self.all_words_mask();
             }
             for (index, word) in self.words.iter().enumerate() {
                 if let Some(word) = word
-                    && fits(word.longest(), &field)
+                    && word_matches(word.longest(), &field)
                 {
                     mask |= 1 << index;
                 }
@@ -86,33 +86,33 @@ impl Sought {
     }
 }
 
-fn fits(word: &[u8], field: &Field<'_>) -> bool {
-    if field.name.ends_with(b"name") || field.name == NUMBER.as_bytes() {
+fn word_matches(word: &[u8], field: &Field<'_>) -> bool {
+    if field.name.ends_with(b"name") || field.name == NUMBER_FIELD.as_bytes() {
         return field
-            .searched
+            .search_text
             .windows(word.len())
             .any(|part| part.eq_ignore_ascii_case(word));
     }
-    words::fit(word, field.searched).is_some()
+    words::match_word(word, field.search_text).is_some()
 }
 
 /// Whether the record is not a gift.
-fn is_own(record: &Record<'_>) -> bool {
+fn is_own(record: &EncodedRecord<'_>) -> bool {
     !record.id().starts_with(ID_PREFIX.as_bytes())
 }
 
-fn number(record: Record<'_>) -> Option<&str> {
+fn customer_number(record: EncodedRecord<'_>) -> Option<&str> {
     record
         .fields()
-        .find(|field| field.name == NUMBER.as_bytes())
+        .find(|field| field.name == NUMBER_FIELD.as_bytes())
         .map(|field| as_str(field.text).trim())
 }
 
 /// A contact's path, and the fields that the table shows.
-fn listed(record: Record<'_>) -> (String, Json) {
+fn to_table_row(record: EncodedRecord<'_>) -> (String, Json) {
     (
         record.path("contact"),
-        record.json(|name| LISTED.contains(&name)),
+        record.to_json(|name| LISTED_FIELDS.contains(&name)),
     )
 }
 
@@ -123,11 +123,11 @@ impl Index {
     /// The customers whose contacts contain some of these words, each with one bit for each such
     /// word.
     #[must_use]
-    pub fn customers_with(&self, words: &[String]) -> HashMap<RelationshipId, u64> {
-        let search = Sought::new(words);
+    pub fn search_customers(&self, words: &[String]) -> HashMap<RelationshipId, u64> {
+        let search = CustomerSearch::new(words);
         let mut found = HashMap::new();
         for (customer, record) in self.linked_contacts() {
-            let mask = search.met_in(record);
+            let mask = search.match_mask(record);
             if mask != 0 {
                 *found.entry(customer).or_default() |= mask;
             }
@@ -147,35 +147,38 @@ impl Index {
             .linked_contacts()
             .filter(|(customer, _)| customers.contains(customer))
             .collect();
-        contacts.sort_unstable_by_key(|(_, record)| (number(*record).is_none(), record.id()));
+        contacts
+            .sort_unstable_by_key(|(_, record)| (customer_number(*record).is_none(), record.id()));
 
         // The map retains the last value for a key, so the preferred contact goes in last.
         contacts
             .into_iter()
             .rev()
-            .map(|(customer, record)| (customer, listed(record)))
+            .map(|(customer, record)| (customer, to_table_row(record)))
             .collect()
     }
 
     /// Returns how many contacts that are linked to no customer have all these words, and a page of
     /// them by name.
     #[must_use]
-    pub fn unconnected(
+    pub fn search_unlinked_contacts(
         &self,
         words: &[String],
         skip: u32,
         limit: u32,
     ) -> (usize, Vec<(String, Json)>) {
-        let search = Sought::new(words);
+        let search = CustomerSearch::new(words);
         let found: Vec<_> = self
             .contacts()
             .filter(|record| !record.is_linked())
-            .filter(|record| words.is_empty() || search.met_in(*record) == search.all())
+            .filter(|record| {
+                words.is_empty() || search.match_mask(*record) == search.all_words_mask()
+            })
             .collect();
 
         let total = found.len();
-        let rows = page(found, Record::by_name, skip, limit)
-            .map(listed)
+        let rows = sorted_page(found, EncodedRecord::compare_by_name, skip, limit)
+            .map(to_table_row)
             .collect();
         (total, rows)
     }
@@ -188,7 +191,7 @@ impl Index {
             for record in table.pages.records() {
                 if !record.is_linked()
                     && is_own(&record)
-                    && number(record).is_some_and(|number| numbers.contains(number))
+                    && customer_number(record).is_some_and(|number| numbers.contains(number))
                 {
                     paths.push(record.path(kind));
                 }
@@ -198,14 +201,14 @@ impl Index {
     }
 
     /// The contacts that are about a customer, each with that customer.
-    fn linked_contacts(&self) -> impl Iterator<Item = (RelationshipId, Record<'_>)> {
+    fn linked_contacts(&self) -> impl Iterator<Item = (RelationshipId, EncodedRecord<'_>)> {
         self.contacts()
             .filter_map(|record| Some((record.customer()?, record)))
     }
 
     /// The company's contacts, without gifts and without its own card.
-    fn contacts(&self) -> impl Iterator<Item = Record<'_>> {
-        self.of_kind("contact")
+    fn contacts(&self) -> impl Iterator<Item = EncodedRecord<'_>> {
+        self.records_of_kind("contact")
             .filter(|record| is_own(record) && record.id() != b"me")
     }
 }

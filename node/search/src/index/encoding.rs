@@ -20,7 +20,7 @@ use allod_protocol::{
         time::Timestamp,
         value::{Scalar, Type, Value},
     },
-    operations::scan::{Scanned, ScannedField},
+    operations::scan::{ScannedField, ScannedRecord},
     sharing::gift::ID_PREFIX,
 };
 use serde_json::{Value as Json, json};
@@ -36,7 +36,7 @@ pub(super) const DOCUMENT_TEXT: &str = "text";
 pub(super) const MAIL_RECEIVED_AT: &str = "received_at";
 
 /// Fields by which a person would name a record, best first.
-const NAMES: [&str; 7] = [
+const NAMING_FIELDS: [&str; 7] = [
     "name",
     "label",
     "title",
@@ -46,8 +46,8 @@ const NAMES: [&str; 7] = [
     "organisation",
 ];
 /// The fields of the kinds that have most records. Each is written as one byte, counted from
-/// [`FIRST_COMMON`].
-const COMMON: [&str; 12] = [
+/// [`FIRST_COMMON_CODE`].
+const COMMON_FIELDS: [&str; 12] = [
     "date",
     "amount",
     "currency",
@@ -62,13 +62,13 @@ const COMMON: [&str; 12] = [
     "source_id",
 ];
 /// Any other name begins with its length, which is less.
-const FIRST_COMMON: u8 = 128;
+const FIRST_COMMON_CODE: u8 = 128;
 
 // The offsets in a record's header.
 const LENGTH_OFFSET: usize = 0;
-const DAY_AT: usize = 4;
-const NAME_AT: usize = 12;
-const FLAGS_AT: usize = 16;
+const DAY_OFFSET: usize = 4;
+const NAME_OFFSET: usize = 12;
+const FLAGS_OFFSET: usize = 16;
 
 // The flags of a record.
 const IS_LINKED: u8 = 1;
@@ -91,36 +91,36 @@ pub(super) enum Detail {
 }
 
 /// Appends a record without its files.
-pub(super) fn encode(record: &Scanned<'_>, detail: Detail, out: &mut Vec<u8>) {
+pub(super) fn encode(record: &ScannedRecord<'_>, detail: Detail, out: &mut Vec<u8>) {
     let start = out.len();
     put_header(record, out);
 
     let mut previous_origin = None;
-    let mut best_name_rank = NAMES.len();
+    let mut best_name_rank = NAMING_FIELDS.len();
     let mut has_start = false;
     let mut buffer = String::new();
     for field in record
         .fields
         .iter()
-        .filter(|field| field.value.kind_of() != Type::Bytes)
+        .filter(|field| field.value.value_type() != Type::Bytes)
     {
         let text = value_text(&field.value, &mut buffer);
         if detail == Detail::WithoutCharged && is_charged(record, field, text) {
             continue;
         }
 
-        let is_start = field.name == "from" && field.value.kind_of() == Type::Instant;
+        let is_start = field.name == "from" && field.value.value_type() == Type::Instant;
         has_start |= is_start;
         if is_start || (field.name == "date" && !has_start) {
-            out[start + DAY_AT..][..8].copy_from_slice(&day_of(text).to_le_bytes());
+            out[start + DAY_OFFSET..][..8].copy_from_slice(&sortable_time(text).to_le_bytes());
         }
 
-        if let Some(rank) = NAMES[..best_name_rank]
+        if let Some(rank) = NAMING_FIELDS[..best_name_rank]
             .iter()
             .position(|name| *name == field.name)
         {
             best_name_rank = rank;
-            note_length(out, start, NAME_AT);
+            patch_length(out, start, NAME_OFFSET);
         }
 
         let origin = Some((field.at, field.source));
@@ -129,11 +129,11 @@ pub(super) fn encode(record: &Scanned<'_>, detail: Detail, out: &mut Vec<u8>) {
         put_field(field, text, is_new_origin, out);
     }
 
-    note_length(out, start, LENGTH_OFFSET);
+    patch_length(out, start, LENGTH_OFFSET);
 }
 
 /// Appends all that precedes the fields. The length, the day and the offset of the name are zero.
-fn put_header(record: &Scanned<'_>, out: &mut Vec<u8>) {
+fn put_header(record: &ScannedRecord<'_>, out: &mut Vec<u8>) {
     // Only the table of customers needs it, and a company has many more records of other kinds.
     let customer = if record.kind == "contact" {
         record.customer
@@ -144,7 +144,7 @@ fn put_header(record: &Scanned<'_>, out: &mut Vec<u8>) {
         | flag(record.giver.is_some(), HAS_GIVER)
         | flag(customer.is_some(), HAS_CUSTOMER);
 
-    out.extend([0; FLAGS_AT]);
+    out.extend([0; FLAGS_OFFSET]);
     out.push(flags);
     for id in record.giver.iter().chain(&customer) {
         out.extend(id.as_bytes());
@@ -162,8 +162,8 @@ fn value_text<'a>(value: &'a Value, buffer: &'a mut String) -> &'a str {
     buffer
 }
 
-fn is_charged(record: &Scanned<'_>, field: &ScannedField<'_>, text: &str) -> bool {
-    if field.waits {
+fn is_charged(record: &ScannedRecord<'_>, field: &ScannedField<'_>, text: &str) -> bool {
+    if field.awaits_acceptance {
         true
     } else if record.id.starts_with(ID_PREFIX) {
         text.len() > LABEL_MAX_BYTES
@@ -174,8 +174,8 @@ fn is_charged(record: &Scanned<'_>, field: &ScannedField<'_>, text: &str) -> boo
 
 fn put_field(field: &ScannedField<'_>, full_text: &str, has_origin: bool, out: &mut Vec<u8>) {
     let truncated = &full_text[..full_text.floor_char_boundary(TEXT_MAX_BYTES)];
-    let (value_type, text) = match field.value.kind_of() {
-        _ if field.waits && truncated.len() > LABEL_MAX_BYTES => {
+    let (value_type, text) = match field.value.value_type() {
+        _ if field.awaits_acceptance && truncated.len() > LABEL_MAX_BYTES => {
             (Type::Text, Cow::Borrowed(truncated))
         }
         value_type @ (Type::List | Type::Map) => {
@@ -188,14 +188,14 @@ fn put_field(field: &ScannedField<'_>, full_text: &str, has_origin: bool, out: &
 
     out.push(
         value_type as u8
-            | flag(field.waits, WAITS)
+            | flag(field.awaits_acceptance, WAITS)
             | flag(has_origin, HAS_ORIGIN)
             | flag(searched.is_some(), HAS_SEARCHED),
     );
 
-    match COMMON
+    match COMMON_FIELDS
         .iter()
-        .zip(FIRST_COMMON..)
+        .zip(FIRST_COMMON_CODE..)
         .find(|(name, _)| **name == field.name)
     {
         Some((_, code)) => out.push(code),
@@ -229,7 +229,7 @@ fn put_text(text: &str, out: &mut Vec<u8>) {
 }
 
 /// Writes the length so far of the record at `start` into its header, at `offset`.
-fn note_length(bytes: &mut [u8], start: usize, offset: usize) {
+fn patch_length(bytes: &mut [u8], start: usize, offset: usize) {
     let length = u32::try_from(bytes.len() - start)
         .expect("512 values of 256 KiB are far less, also as JSON");
     bytes[start + offset..][..4].copy_from_slice(&length.to_le_bytes());
@@ -237,7 +237,7 @@ fn note_length(bytes: &mut [u8], start: usize, offset: usize) {
 
 /// The digits of a date or an instant as the number `YYYYMMDDhhmmss`, and 0 for a text without
 /// digits.
-fn day_of(text: &str) -> u64 {
+fn sortable_time(text: &str) -> u64 {
     let digits = text
         .bytes()
         .filter(u8::is_ascii_digit)
@@ -249,41 +249,41 @@ fn day_of(text: &str) -> u64 {
 
 /// An encoded record.
 #[derive(Clone, Copy)]
-pub(super) struct Record<'a>(&'a [u8]);
+pub(super) struct EncodedRecord<'a>(&'a [u8]);
 
-impl<'a> Record<'a> {
+impl<'a> EncodedRecord<'a> {
     /// The record at the beginning of these bytes, unless they are empty.
-    pub(super) fn first(bytes: &'a [u8]) -> Option<Self> {
+    pub(super) fn from_prefix(bytes: &'a [u8]) -> Option<Self> {
         let length = u32::from_le_bytes(*bytes.first_chunk()?);
         bytes.get(..length as usize).map(Self)
     }
 
-    pub(super) const fn bytes(self) -> &'a [u8] {
+    pub(super) const fn as_bytes(self) -> &'a [u8] {
         self.0
     }
 
     /// A number that grows with the time in `from`, or else with `date`. It is 0 without either.
-    pub(super) fn day(self) -> u64 {
-        self.0[DAY_AT..]
+    pub(super) fn sortable_time(self) -> u64 {
+        self.0[DAY_OFFSET..]
             .first_chunk()
             .map_or(0, |day| u64::from_le_bytes(*day))
     }
 
     pub(super) fn is_linked(self) -> bool {
-        self.0[FLAGS_AT] & IS_LINKED != 0
+        self.0[FLAGS_OFFSET] & IS_LINKED != 0
     }
 
     pub(super) fn giver(self) -> Option<RelationshipId> {
-        if self.0[FLAGS_AT] & HAS_GIVER == 0 {
+        if self.0[FLAGS_OFFSET] & HAS_GIVER == 0 {
             return None;
         }
-        let giver = self.0[FLAGS_AT + 1..].first_chunk();
+        let giver = self.0[FLAGS_OFFSET + 1..].first_chunk();
         giver.copied().map(RelationshipId::from_bytes)
     }
 
     /// The customer whom a contact is about.
     pub(super) fn customer(self) -> Option<RelationshipId> {
-        if self.0[FLAGS_AT] & HAS_CUSTOMER == 0 {
+        if self.0[FLAGS_OFFSET] & HAS_CUSTOMER == 0 {
             return None;
         }
         let customer = self.after_giver().first_chunk();
@@ -291,7 +291,7 @@ impl<'a> Record<'a> {
     }
 
     pub(super) fn id(self) -> &'a [u8] {
-        take_text(&mut self.after_head()).unwrap_or_default()
+        take_text(&mut self.after_header()).unwrap_or_default()
     }
 
     pub(super) fn path(self, kind: &str) -> String {
@@ -299,55 +299,60 @@ impl<'a> Record<'a> {
     }
 
     pub(super) fn fields(self) -> Fields<'a> {
-        let mut rest = self.after_head();
+        let mut rest = self.after_header();
         take_text(&mut rest);
         Fields {
             rest,
-            at: 0,
+            written_at_ms: 0,
             source: &[],
         }
     }
 
     /// The fields that do not await acceptance.
-    pub(super) fn own_fields(self) -> impl Iterator<Item = Field<'a>> {
-        self.fields().filter(|field| !field.waits)
+    pub(super) fn accepted_fields(self) -> impl Iterator<Item = Field<'a>> {
+        self.fields().filter(|field| !field.awaits_acceptance)
     }
 
     /// The field that names it. Its time and source may be missing.
-    pub(super) fn name(self) -> Option<Field<'a>> {
-        let offset = u32::from_le_bytes(*self.0[NAME_AT..].first_chunk()?) as usize;
+    pub(super) fn naming_field(self) -> Option<Field<'a>> {
+        let offset = u32::from_le_bytes(*self.0[NAME_OFFSET..].first_chunk()?) as usize;
         if offset == 0 {
             return None;
         }
         let mut fields = Fields {
             rest: self.0.get(offset..)?,
-            at: 0,
+            written_at_ms: 0,
             source: &[],
         };
         fields.next()
     }
 
     /// The order of lists by name. The id decides between equal names, so that pages never overlap.
-    pub(super) fn by_name(&self, other: &Self) -> Ordering {
-        let name = |record: &Self| record.name().map_or(&[][..], |field| field.searched);
+    pub(super) fn compare_by_name(&self, other: &Self) -> Ordering {
+        let name = |record: &Self| {
+            record
+                .naming_field()
+                .map_or(&[][..], |field| field.search_text)
+        };
         words::compare(name(self), name(other)).then_with(|| self.id().cmp(other.id()))
     }
 
     /// The order of lists: newest first, and then by name.
-    pub(super) fn by_day(&self, other: &Self) -> Ordering {
+    pub(super) fn compare_newest_first(&self, other: &Self) -> Ordering {
         other
-            .day()
-            .cmp(&self.day())
-            .then_with(|| self.by_name(other))
+            .sortable_time()
+            .cmp(&self.sortable_time())
+            .then_with(|| self.compare_by_name(other))
     }
 
     /// Maps the names of the wanted fields to `{"value","type"}`.
-    pub(super) fn json(self, is_wanted: impl Fn(&str) -> bool) -> Json {
+    pub(super) fn to_json(self, is_wanted: impl Fn(&str) -> bool) -> Json {
         let mut object = serde_json::Map::new();
         for field in self.fields() {
             let name = as_str(field.name);
             if is_wanted(name) {
-                let value = json!({ "value": field.value(), "type": field.of.as_str() });
+                let value =
+                    json!({ "value": field.value_json(), "type": field.value_type.as_str() });
                 object.insert(name.to_owned(), value);
             }
         }
@@ -355,7 +360,7 @@ impl<'a> Record<'a> {
     }
 
     /// The bytes from the record's id on.
-    fn after_head(self) -> &'a [u8] {
+    fn after_header(self) -> &'a [u8] {
         let customer_bytes = self
             .customer()
             .map_or(0, |customer| customer.as_bytes().len());
@@ -364,29 +369,29 @@ impl<'a> Record<'a> {
 
     fn after_giver(self) -> &'a [u8] {
         let giver_bytes = self.giver().map_or(0, |giver| giver.as_bytes().len());
-        &self.0[FLAGS_AT + 1 + giver_bytes..]
+        &self.0[FLAGS_OFFSET + 1 + giver_bytes..]
     }
 }
 
-/// One field of a [`Record`]. Its texts are UTF-8, which is checked only where they are shown
-/// ([`as_str`]).
+/// One field of a [`EncodedRecord`]. Its texts are UTF-8, which is checked only where they are
+/// shown ([`as_str`]).
 #[derive(Clone, Copy)]
 pub(super) struct Field<'a> {
     pub name: &'a [u8],
-    pub of: Type,
-    pub waits: bool,
-    pub at: Timestamp,
+    pub value_type: Type,
+    pub awaits_acceptance: bool,
+    pub written_at: Timestamp,
     pub source: &'a [u8],
     /// The written form of a scalar, or the JSON of a list or a map.
     pub text: &'a [u8],
     /// The form in which [`words`] compares it.
-    pub searched: &'a [u8],
+    pub search_text: &'a [u8],
 }
 
 impl Field<'_> {
-    pub(super) fn value(&self) -> Json {
+    pub(super) fn value_json(&self) -> Json {
         let text = as_str(self.text);
-        match self.of {
+        match self.value_type {
             Type::List | Type::Map => serde_json::from_str(text).unwrap_or_default(),
             scalar_type => Scalar::parse(scalar_type, text)
                 .map_or(Json::Null, |scalar| json::scalar_to_json(&scalar)),
@@ -394,12 +399,12 @@ impl Field<'_> {
     }
 }
 
-/// The fields of a [`Record`].
+/// The fields of a [`EncodedRecord`].
 pub(super) struct Fields<'a> {
     rest: &'a [u8],
     /// The time of the previous field, in milliseconds. It holds until a field has its own, and so
     /// does `source`.
-    at: u64,
+    written_at_ms: u64,
     source: &'a [u8],
 }
 
@@ -409,16 +414,16 @@ impl<'a> Iterator for Fields<'a> {
     #[inline]
     fn next(&mut self) -> Option<Field<'a>> {
         let flags = *self.rest.split_off_first()?;
-        let name = match self.rest.first()?.checked_sub(FIRST_COMMON) {
+        let name = match self.rest.first()?.checked_sub(FIRST_COMMON_CODE) {
             Some(index) => {
                 self.rest.split_off_first();
-                COMMON.get(usize::from(index))?.as_bytes()
+                COMMON_FIELDS.get(usize::from(index))?.as_bytes()
             }
             None => take_text(&mut self.rest)?,
         };
 
         if flags & HAS_ORIGIN != 0 {
-            self.at = u64::from_le_bytes(*self.rest.split_off(..8)?.first_chunk()?);
+            self.written_at_ms = u64::from_le_bytes(*self.rest.split_off(..8)?.first_chunk()?);
             self.source = take_text(&mut self.rest)?;
         }
 
@@ -429,15 +434,15 @@ impl<'a> Iterator for Fields<'a> {
             take_text(&mut self.rest)?
         };
         let value_type = *Type::VARIANTS.get(usize::from(flags & TYPE_BITS))?;
-        let written_at = Timestamp::from_millis(self.at);
+        let written_at = Timestamp::from_millis(self.written_at_ms);
         Some(Field {
             name,
-            of: value_type,
-            waits: flags & WAITS != 0,
-            at: written_at,
+            value_type,
+            awaits_acceptance: flags & WAITS != 0,
+            written_at,
             source: self.source,
             text,
-            searched,
+            search_text: searched,
         })
     }
 }

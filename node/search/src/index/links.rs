@@ -3,9 +3,9 @@
 
 use super::{
     Index,
-    encoding::{Record, as_str},
-    page,
-    words::{self, Fit, Words},
+    encoding::{EncodedRecord, as_str},
+    sorted_page,
+    words::{self, MatchQuality, SearchWords},
 };
 
 /// Phone numbers are compared by this many last digits, so that a country's prefix makes no
@@ -42,51 +42,55 @@ pub fn phone_key(text: &str) -> Option<String> {
 impl Index {
     /// Returns the paths of up to 1,000 unlinked records, in order.
     #[must_use]
-    pub fn unlinked(&self, lookup: Lookup<'_>) -> Vec<String> {
+    pub fn find_unlinked(&self, lookup: Lookup<'_>) -> Vec<String> {
         let found = match lookup {
-            Lookup::Words(text) => self.unlinked_by_words(text, Fit::Whole),
-            Lookup::Beginnings(text) => self.unlinked_by_words(text, Fit::Beginning),
+            Lookup::Words(text) => self.unlinked_by_words(text, MatchQuality::Whole),
+            Lookup::Beginnings(text) => self.unlinked_by_words(text, MatchQuality::Beginning),
             Lookup::Phrase(text) => self.unlinked_by_phrase(text),
             Lookup::Phone(text) => self.unlinked_by_phone(text),
         };
         found.unwrap_or_default()
     }
 
-    fn unlinked_by_words(&self, text: &str, worst_fit: Fit) -> Option<Vec<String>> {
-        let words = Words::of(text, WORDS_MAX)?;
-        let has_word = |record: Record<'_>, word: &[u8]| {
+    fn unlinked_by_words(&self, text: &str, worst_fit: MatchQuality) -> Option<Vec<String>> {
+        let words = SearchWords::parse(text, WORDS_MAX)?;
+        let has_word = |record: EncodedRecord<'_>, word: &[u8]| {
             let mut fits = record
                 .fields()
-                .filter_map(|field| words::fit(word, field.searched));
+                .filter_map(|field| words::match_word(word, field.search_text));
             fits.any(|fit| fit <= worst_fit)
         };
-        Some(self.unlinked_with(words.longest(), |record| {
+        Some(self.scan_unlinked(words.longest(), |record| {
             words.iter().all(|word| has_word(record, word))
         }))
     }
 
     fn unlinked_by_phrase(&self, text: &str) -> Option<Vec<String>> {
-        let words = Words::of(text, usize::MAX)?;
-        Some(self.unlinked_with(words.longest(), |record| {
+        let words = SearchWords::parse(text, usize::MAX)?;
+        Some(self.scan_unlinked(words.longest(), |record| {
             record
                 .fields()
-                .any(|field| words.are_phrase_in(field.searched))
+                .any(|field| words.match_phrase(field.search_text))
         }))
     }
 
     fn unlinked_by_phone(&self, text: &str) -> Option<Vec<String>> {
         let key = phone_key(text)?;
-        Some(self.unlinked_with(PHONE.as_bytes(), |record| {
+        Some(self.scan_unlinked(PHONE.as_bytes(), |record| {
             let mut phones = record
                 .fields()
                 .filter(|field| as_str(field.name).contains(PHONE));
-            phones.any(|phone| phone_key(as_str(phone.searched)).as_ref() == Some(&key))
+            phones.any(|phone| phone_key(as_str(phone.search_text)).as_ref() == Some(&key))
         }))
     }
 
     /// The paths of the first unlinked records that match. To speed the scan up, each of them must
     /// have the folded bytes of `needle` in a text or in the name of a field.
-    fn unlinked_with(&self, needle: &[u8], matches: impl Fn(Record<'_>) -> bool) -> Vec<String> {
+    fn scan_unlinked(
+        &self,
+        needle: &[u8],
+        matches: impl Fn(EncodedRecord<'_>) -> bool,
+    ) -> Vec<String> {
         let mut paths = Vec::new();
         for (kind, table) in &self.tables {
             let mut found = Vec::new();
@@ -97,7 +101,7 @@ impl Index {
             });
 
             let remaining = (FOUND_MAX - paths.len()) as u32;
-            let first = page(found, |a, b| a.id().cmp(b.id()), 0, remaining);
+            let first = sorted_page(found, |a, b| a.id().cmp(b.id()), 0, remaining);
             paths.extend(first.map(|record| record.path(kind)));
         }
         paths

@@ -26,7 +26,7 @@ use serde_json::{Map, Value as Json};
 
 use super::{
     Index,
-    encoding::{Record, as_str},
+    encoding::{EncodedRecord, as_str},
 };
 
 /// SQLite allows 2,000 columns, and one is `id`.
@@ -37,15 +37,15 @@ const ANSWER_MAX_BYTES: usize = 8 << 20;
 const MEMORY_MAX_BYTES: u64 = 1 << 30;
 /// Steps of SQLite's virtual machine between two checks of the deadline. Few, since one step on a
 /// long text can be slow.
-const STEPS_PER_LOOK: i32 = 20;
+const STEPS_PER_CHECK: i32 = 20;
 /// Checking the memory reads a file, so it is done less often.
-const MEMORY_LOOK_EVERY: Duration = Duration::from_millis(10);
+const MEMORY_CHECK_INTERVAL: Duration = Duration::from_millis(10);
 /// A `LIKE` or `GLOB` can't be interrupted, and costs its pattern's length times its text's.
 const PATTERN_MAX_BYTES: i32 = 256;
 
 /// A query with the tables that it needs.
 pub struct Query {
-    tables: Connection,
+    database: Connection,
     sql: String,
 }
 
@@ -54,8 +54,8 @@ impl Index {
     ///
     /// # Errors
     /// If SQLite fails to copy them. The query itself is checked only when it runs.
-    pub fn query(&self, sql: &str) -> rusqlite::Result<Query> {
-        let tokens = tokens(sql);
+    pub fn prepare_query(&self, sql: &str) -> rusqlite::Result<Query> {
+        let tokens = tokenize(sql);
         let identifiers: Vec<String> = tokens
             .iter()
             .map(|token| token.trim_matches(['"', '`', '[', ']']).to_lowercase())
@@ -64,7 +64,7 @@ impl Index {
         let database = Connection::open_in_memory()?;
         database.execute_batch("PRAGMA temp_store = MEMORY; BEGIN")?;
         for kind in self.kinds_needed(&identifiers) {
-            self.copy(kind, &identifiers, &database)?;
+            self.copy_kind(kind, &identifiers, &database)?;
         }
         database.execute_batch("COMMIT")?;
 
@@ -74,8 +74,8 @@ impl Index {
         }
 
         Ok(Query {
-            tables: database,
-            sql: with_kinds_quoted(&tokens),
+            database,
+            sql: quote_kinds(&tokens),
         })
     }
 
@@ -86,8 +86,8 @@ impl Index {
             .iter()
             .any(|identifier| identifier.starts_with("sqlite_"));
         let has_accepted_values = |kind: &str| {
-            self.of_kind(kind)
-                .flat_map(Record::own_fields)
+            self.records_of_kind(kind)
+                .flat_map(EncodedRecord::accepted_fields)
                 .next()
                 .is_some()
         };
@@ -106,14 +106,14 @@ impl Index {
             kinds.extend(
                 identifiers
                     .iter()
-                    .filter(|identifier| schema(identifier).is_some()),
+                    .filter(|identifier| find_schema(identifier).is_some()),
             );
         }
         kinds
     }
 
     /// Creates the table of a kind, and inserts its records.
-    fn copy(
+    fn copy_kind(
         &self,
         kind: &str,
         identifiers: &[String],
@@ -137,7 +137,7 @@ impl Index {
         let mut insert =
             database.prepare(&format!("INSERT INTO \"{kind}\" VALUES (?{placeholders})"))?;
         let mut outcome = Ok(());
-        self.each(kind, &mut |row| {
+        self.for_each_row(kind, &mut |row| {
             if let Err(error) = insert.execute(params_from_iter(row_values(row, &columns))) {
                 outcome = Err(error);
             }
@@ -148,11 +148,11 @@ impl Index {
     /// The fields of a kind that may become columns, each with whether all its values are texts.
     fn candidate_columns(&self, kind: &str, identifiers: &[String]) -> BTreeMap<String, bool> {
         let mut summaries: BTreeMap<&[u8], FieldSummary> = BTreeMap::new();
-        for field in self.of_kind(kind).flat_map(Record::fields) {
+        for field in self.records_of_kind(kind).flat_map(EncodedRecord::fields) {
             let summary = summaries.entry(field.name).or_default();
-            if !field.waits {
+            if !field.awaits_acceptance {
                 summary.has_values = true;
-                summary.has_non_text |= field.of != Type::Text;
+                summary.has_non_text |= field.value_type != Type::Text;
             }
         }
 
@@ -165,7 +165,10 @@ impl Index {
         }
 
         // A query may name a field of the schema that no record has yet.
-        for field in schema(kind).into_iter().flat_map(|schema| &schema.fields) {
+        for field in find_schema(kind)
+            .into_iter()
+            .flat_map(|schema| &schema.fields)
+        {
             let name = field.name.to_string();
             if identifiers.contains(&name) {
                 is_text.entry(name).or_insert(false);
@@ -188,7 +191,7 @@ fn row_values(row: &Row, columns: &[&String]) -> Vec<Value> {
     values[0] = Value::Text(row.id.clone());
     for cell in &row.cells {
         if let Ok(index) = columns.binary_search(&&cell.field) {
-            values[index + 1] = stored(cell);
+            values[index + 1] = to_sql_value(cell);
         }
     }
     values
@@ -211,7 +214,7 @@ impl Query {
         self.restrict_to_reading()?;
         self.limit_resources(timeout, is_cancelled)?;
 
-        let mut statement = self.tables.prepare(&self.sql)?;
+        let mut statement = self.database.prepare(&self.sql)?;
         if statement.column_count() == 0 {
             return Err(rusqlite::Error::InvalidQuery);
         }
@@ -232,7 +235,7 @@ impl Query {
 
             let mut item = Map::new();
             for (index, column) in columns.iter().enumerate() {
-                let value = shown(row.get_ref(index)?);
+                let value = sql_to_json(row.get_ref(index)?);
                 bytes += column.len() + value.as_str().map_or(0, str::len) + size_of::<Json>();
                 item.insert(column.clone(), value);
             }
@@ -242,12 +245,12 @@ impl Query {
     }
 
     fn restrict_to_reading(&mut self) -> rusqlite::Result<()> {
-        self.tables.set_limit(Limit::SQLITE_LIMIT_ATTACHED, 0)?;
-        self.tables
+        self.database.set_limit(Limit::SQLITE_LIMIT_ATTACHED, 0)?;
+        self.database
             .set_limit(Limit::SQLITE_LIMIT_LENGTH, VALUE_MAX_BYTES)?;
-        self.tables
+        self.database
             .set_limit(Limit::SQLITE_LIMIT_LIKE_PATTERN_LENGTH, PATTERN_MAX_BYTES)?;
-        self.tables.authorizer(Some(authorize))?;
+        self.database.authorizer(Some(authorize))?;
         Ok(())
     }
 
@@ -269,11 +272,11 @@ impl Query {
             if elapsed < next_check {
                 return false;
             }
-            next_check = elapsed + MEMORY_LOOK_EVERY;
+            next_check = elapsed + MEMORY_CHECK_INTERVAL;
             is_cancelled() || resident_bytes() > resident_max_bytes
         };
-        self.tables
-            .progress_handler(STEPS_PER_LOOK, Some(should_abort))?;
+        self.database
+            .progress_handler(STEPS_PER_CHECK, Some(should_abort))?;
         Ok(())
     }
 }
@@ -305,12 +308,12 @@ fn unique_names<'n>(names: impl IntoIterator<Item = &'n str>) -> Vec<String> {
     unique
 }
 
-fn schema(kind: &str) -> Option<&'static Schema> {
-    Schema::of(&Kind::parse(kind).ok()?)
+fn find_schema(kind: &str) -> Option<&'static Schema> {
+    Schema::for_kind(&Kind::parse(kind).ok()?)
 }
 
 /// Cuts SQL into words, quoted texts, comments and single other characters.
-fn tokens(mut sql: &str) -> Vec<&str> {
+fn tokenize(mut sql: &str) -> Vec<&str> {
     const PAIRS: [(&str, &str); 6] = [
         ("'", "'"),
         ("\"", "\""),
@@ -336,7 +339,7 @@ fn tokens(mut sql: &str) -> Vec<&str> {
 }
 
 /// Two built-in kinds are keywords of SQL. Quoting them here lets `FROM transaction` work as typed.
-fn with_kinds_quoted(tokens: &[&str]) -> String {
+fn quote_kinds(tokens: &[&str]) -> String {
     let mut sql = String::new();
     for (index, token) in tokens.iter().enumerate() {
         let next = tokens[index + 1..]
@@ -355,9 +358,9 @@ fn with_kinds_quoted(tokens: &[&str]) -> String {
     sql
 }
 
-fn stored(cell: &Cell) -> Value {
-    match cell.of {
-        Some(Type::Decimal) => decimal(cell.text.clone()),
+fn to_sql_value(cell: &Cell) -> Value {
+    match cell.value_type {
+        Some(Type::Decimal) => decimal_to_sql(cell.text.clone()),
         Some(Type::Integer) => cell
             .text
             .parse()
@@ -368,25 +371,25 @@ fn stored(cell: &Cell) -> Value {
 }
 
 /// A decimal as a number that SQL can compare, or as text if that would lose a digit.
-fn decimal(text: String) -> Value {
+fn decimal_to_sql(text: String) -> Value {
     match text.parse() {
-        Ok(real) if digits(real) == text => Value::Real(real),
+        Ok(real) if format_real(real) == text => Value::Real(real),
         _ => Value::Text(text),
     }
 }
 
 /// Formats a float with 15 significant digits, so that any decimal of that length is unchanged.
-fn digits(real: f64) -> String {
+fn format_real(real: f64) -> String {
     format!("{real:.14e}").parse().unwrap_or(real).to_string()
 }
 
 /// Converts a result to JSON. Numbers that JavaScript could not hold exactly become texts.
-fn shown(value: ValueRef<'_>) -> Json {
+fn sql_to_json(value: ValueRef<'_>) -> Json {
     match value {
         ValueRef::Null => Json::Null,
         ValueRef::Integer(whole) if whole.unsigned_abs() <= 1 << 53 => whole.into(),
         ValueRef::Integer(whole) => whole.to_string().into(),
-        ValueRef::Real(real) => digits(real).into(),
+        ValueRef::Real(real) => format_real(real).into(),
         ValueRef::Text(text) => String::from_utf8_lossy(text).into(),
         ValueRef::Blob(bytes) => data_encoding::BASE64.encode(bytes).into(),
     }
@@ -396,23 +399,25 @@ fn shown(value: ValueRef<'_>) -> Json {
 struct ExactSum;
 
 #[derive(Default)]
-struct Sum {
+struct SumState {
     total: Option<Decimal>,
     has_decimals: bool,
 }
 
-impl Aggregate<Sum, Value> for ExactSum {
-    fn init(&self, _: &mut Context<'_>) -> rusqlite::Result<Sum> {
-        Ok(Sum::default())
+impl Aggregate<SumState, Value> for ExactSum {
+    fn init(&self, _: &mut Context<'_>) -> rusqlite::Result<SumState> {
+        Ok(SumState::default())
     }
 
-    fn step(&self, context: &mut Context<'_>, sum: &mut Sum) -> rusqlite::Result<()> {
+    fn step(&self, context: &mut Context<'_>, sum: &mut SumState) -> rusqlite::Result<()> {
         let term = match context.get_raw(0) {
             ValueRef::Null => return Ok(()),
             ValueRef::Integer(whole) => Some(whole.into()),
             other => {
                 sum.has_decimals = true;
-                shown(other).as_str().and_then(|text| text.parse().ok())
+                sql_to_json(other)
+                    .as_str()
+                    .and_then(|text| text.parse().ok())
             }
         };
 
@@ -423,8 +428,8 @@ impl Aggregate<Sum, Value> for ExactSum {
         Ok(())
     }
 
-    fn finalize(&self, _: &mut Context<'_>, sum: Option<Sum>) -> rusqlite::Result<Value> {
-        let Some(Sum {
+    fn finalize(&self, _: &mut Context<'_>, sum: Option<SumState>) -> rusqlite::Result<Value> {
+        let Some(SumState {
             total: Some(total),
             has_decimals,
         }) = sum
@@ -435,7 +440,7 @@ impl Aggregate<Sum, Value> for ExactSum {
         let text = total.normalize().to_string();
         match text.parse() {
             Ok(integer) if !has_decimals => Ok(Value::Integer(integer)),
-            _ => Ok(decimal(text)),
+            _ => Ok(decimal_to_sql(text)),
         }
     }
 }
@@ -449,7 +454,7 @@ mod tests {
         let sql =
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n";
         let error = Index::new("")
-            .query(sql)
+            .prepare_query(sql)
             .unwrap()
             .run(0, 1, Duration::ZERO, || false)
             .unwrap_err();
@@ -463,7 +468,7 @@ mod tests {
     fn a_query_ends_with_the_node() {
         let sql = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1000) SELECT max(i) FROM n";
         let error = Index::new("")
-            .query(sql)
+            .prepare_query(sql)
             .unwrap()
             .run(0, 1, Duration::MAX, || true)
             .unwrap_err();
@@ -477,7 +482,7 @@ mod tests {
     fn a_query_of_few_slow_steps_is_stopped_too() {
         let error = |sql: &str, within| {
             Index::new("")
-                .query(sql)
+                .prepare_query(sql)
                 .unwrap()
                 .run(0, 1, within, || false)
                 .unwrap_err()
@@ -497,7 +502,7 @@ mod tests {
     #[test]
     fn kinds_that_are_keywords_are_quoted_outside_texts() {
         assert_eq!(
-            with_kinds_quoted(&tokens(
+            quote_kinds(&tokenize(
                 "select 'l''order é' from order, Transaction order  by 1 -- order"
             )),
             "select 'l''order é' from \"order\", \"Transaction\" order  by 1 -- order"

@@ -6,7 +6,7 @@
 use allod_core::{
     changes::Changes,
     failure::Failure,
-    system::{System, typed},
+    system::{System, downcast_answer},
 };
 use allod_protocol::{
     model::path::RecordPath,
@@ -28,14 +28,14 @@ const LOOKED_UP_PER_STEP: usize = 250;
 impl Index {
     /// Returns this index, or a new one, with all that was committed so far. After a failure there
     /// is no index.
-    pub async fn refreshed(
+    pub async fn refresh(
         index: Option<Self>,
         system: &dyn System,
         changes: &Changes,
         owner: &str,
     ) -> Result<Self, Failure> {
-        let (Some(changes), Some(mut index)) = (changes.take_records(), index) else {
-            return Self::filled(system, owner).await;
+        let (Some(changes), Some(mut index)) = (changes.take_record_changes(), index) else {
+            return Self::build(system, owner).await;
         };
 
         let mut stale = Vec::new();
@@ -43,19 +43,20 @@ impl Index {
             match change {
                 RecordChange::Record(record) => stale.push(record),
                 RecordChange::Gift(giver, kind) => {
-                    let given = index.given(giver, kind.as_str());
+                    let given = index.gift_paths(giver, kind.as_str());
                     stale.extend(given.iter().flat_map(|record| record.parse::<RecordPath>()));
                 }
             }
         }
 
         while !stale.is_empty() {
-            let task = ReadAgain { index, stale };
-            (ReadAgain { index, stale }, _) = typed(system.read_erased(task.erase()).await?)?;
+            let task = ReloadTask { index, stale };
+            (ReloadTask { index, stale }, _) =
+                downcast_answer(system.read_erased(task.into_any()).await?)?;
         }
         if index.budgets.is_worth_refilling() {
             drop(index);
-            return Self::filled(system, owner).await;
+            return Self::build(system, owner).await;
         }
 
         // Freeing the books takes too long for the engine's thread, so a step only marks them.
@@ -63,13 +64,13 @@ impl Index {
         Ok(index)
     }
 
-    async fn filled(system: &dyn System, owner: &str) -> Result<Self, Failure> {
-        let mut fill = Fill {
+    async fn build(system: &dyn System, owner: &str) -> Result<Self, Failure> {
+        let mut fill = FillTask {
             index: Self::new(owner),
             after: None,
         };
         loop {
-            (fill, _) = typed(system.read_erased(fill.erase()).await?)?;
+            (fill, _) = downcast_answer(system.read_erased(fill.into_any()).await?)?;
             if fill.after.is_none() {
                 return Ok(fill.index);
             }
@@ -79,17 +80,17 @@ impl Index {
 
 /// Adds the next records of the store.
 #[derive(Debug)]
-struct Fill {
+struct FillTask {
     index: Index,
     after: Option<RecordPath>,
 }
 
-impl Task for Fill {
+impl Task for FillTask {
     type Output = Self;
 
     fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
-        self.after = scan::page(tx, self.after.as_ref(), SCANNED_PER_STEP, &mut |record| {
-            self.index.put(record)
+        self.after = scan::visit_page(tx, self.after.as_ref(), SCANNED_PER_STEP, &mut |record| {
+            self.index.upsert(record)
         })?;
         Ok(self)
     }
@@ -97,18 +98,18 @@ impl Task for Fill {
 
 /// Reads some of the stale records as they are now.
 #[derive(Debug)]
-struct ReadAgain {
+struct ReloadTask {
     index: Index,
     stale: Vec<RecordPath>,
 }
 
-impl Task for ReadAgain {
+impl Task for ReloadTask {
     type Output = Self;
 
     fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
         let start = self.stale.len().saturating_sub(LOOKED_UP_PER_STEP);
-        let count = scan::these(tx, &self.stale[start..], &mut |record| {
-            self.index.put(record)
+        let count = scan::visit_records(tx, &self.stale[start..], &mut |record| {
+            self.index.upsert(record)
         })?;
         self.stale.drain(start..start + count);
         Ok(self)

@@ -2,28 +2,29 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use allod_formats::time_text::known_time;
+use allod_formats::time_text::format_sortable;
 use serde_json::Value as Json;
 
 use super::{
     Index,
-    encoding::{Field, Record, TEXT_MAX_BYTES, as_str},
-    words::{Fit, Words},
+    encoding::{EncodedRecord, Field, TEXT_MAX_BYTES, as_str},
+    words::{MatchQuality, SearchWords},
 };
 
 /// All texts of dated records rank as if they had this length, that of a short label, so that they
 /// stay in the order of their days. A name or a city comes before them, and a long note after them.
 const DATED_BYTES: usize = 40;
 /// The fields that are shown beside a hit.
-const BESIDE: [&str; 4] = ["date", "amount", "currency", "unit"];
+const CONTEXT_FIELDS: [&str; 4] = ["date", "amount", "currency", "unit"];
 
 /// A field that matched a search.
 pub struct SearchHit {
     pub path: String,
     /// The record's name, unless that is the matched field itself.
-    pub record: Option<String>,
-    /// The record's `date`, `amount`, `currency` and `unit`, in the form of [`Index::records`].
-    pub beside: Json,
+    pub record_name: Option<String>,
+    /// The record's `date`, `amount`, `currency` and `unit`, in the form of
+    /// [`Index::list_records`].
+    pub context: Json,
     pub value: Json,
     pub value_type: String,
     pub at: String,
@@ -31,18 +32,19 @@ pub struct SearchHit {
 }
 
 impl SearchHit {
-    fn new(kind: &str, record: Record<'_>, field: &Field<'_>) -> Self {
+    fn new(kind: &str, record: EncodedRecord<'_>, field: &Field<'_>) -> Self {
         let name = record
-            .name()
+            .naming_field()
             .filter(|name| name.text != field.text)
             .map(|name| as_str(name.text));
         Self {
             path: format!("{}/{}", record.path(kind), as_str(field.name)),
-            record: name.map(|name| name[..name.floor_char_boundary(TEXT_MAX_BYTES)].to_owned()),
-            beside: record.json(|name| BESIDE.contains(&name)),
-            value: field.value(),
-            value_type: field.of.as_str().to_owned(),
-            at: known_time(field.at),
+            record_name: name
+                .map(|name| name[..name.floor_char_boundary(TEXT_MAX_BYTES)].to_owned()),
+            context: record.to_json(|name| CONTEXT_FIELDS.contains(&name)),
+            value: field.value_json(),
+            value_type: field.value_type.as_str().to_owned(),
+            at: format_sortable(field.written_at),
             source: as_str(field.source).to_owned(),
         }
     }
@@ -51,7 +53,7 @@ impl SearchHit {
 /// A hit's position among the results. The smallest is the best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
-    fit: Fit,
+    fit: MatchQuality,
     ranked_bytes: usize,
     day: Reverse<u64>,
     bytes: usize,
@@ -63,7 +65,7 @@ struct Rank {
 /// Collects the best hits of a search.
 struct BestHits<'a> {
     limit: usize,
-    hits: BTreeMap<Rank, (&'a str, Record<'a>, Field<'a>)>,
+    hits: BTreeMap<Rank, (&'a str, EncodedRecord<'a>, Field<'a>)>,
     /// The rank that a hit must beat, once there are enough.
     threshold: Option<Rank>,
     found_count: usize,
@@ -71,7 +73,7 @@ struct BestHits<'a> {
 
 impl<'a> BestHits<'a> {
     /// Adds the fields of a record that match well enough.
-    fn consider(&mut self, kind: &'a str, record: Record<'a>, words: &Words) {
+    fn consider(&mut self, kind: &'a str, record: EncodedRecord<'a>, words: &SearchWords) {
         // Comparing words is the slow part, so it is skipped where even a perfect match would lose.
         if self
             .threshold
@@ -81,11 +83,11 @@ impl<'a> BestHits<'a> {
         }
 
         for field in record.fields() {
-            let best_possible = self.best_possible(record, field.searched.len());
+            let best_possible = self.best_possible(record, field.search_text.len());
             if !self.beats_threshold(best_possible) {
                 continue;
             }
-            let Some(fit) = words.fit(field.searched) else {
+            let Some(fit) = words.match_quality(field.search_text) else {
                 continue;
             };
             let rank = Rank {
@@ -105,10 +107,10 @@ impl<'a> BestHits<'a> {
     }
 
     /// The rank of the next hit, if it matches whole words in a text of this length.
-    fn best_possible(&self, record: Record<'_>, bytes: usize) -> Rank {
-        let day = record.day();
+    fn best_possible(&self, record: EncodedRecord<'_>, bytes: usize) -> Rank {
+        let day = record.sortable_time();
         Rank {
-            fit: Fit::Whole,
+            fit: MatchQuality::Whole,
             ranked_bytes: if day > 0 { DATED_BYTES } else { bytes },
             day: Reverse(day),
             bytes,
@@ -126,7 +128,7 @@ impl Index {
     /// equally well, short texts come before long ones, and dated records newest first.
     #[must_use]
     pub fn search(&self, text: &str, kind: Option<&str>, limit: usize) -> Vec<SearchHit> {
-        let Some(words) = Words::of(text, usize::MAX) else {
+        let Some(words) = SearchWords::parse(text, usize::MAX) else {
             return Vec::new();
         };
 

@@ -14,7 +14,7 @@ use allod_protocol::{model::id::RelationshipId, record::SOURCE_TYPED};
 use memchr::memmem::Finder;
 use zeroize::{Zeroize, Zeroizing};
 
-use super::encoding::{Record, as_str};
+use super::encoding::{EncodedRecord, as_str};
 
 /// A record is found by walking its page, and removed by moving the rest of it. Both take about a
 /// microsecond.
@@ -26,19 +26,19 @@ const SHRINK_EVERY: usize = 1 << 14;
 struct RecordPage(Zeroizing<Vec<u8>>);
 
 impl RecordPage {
-    fn of(bytes: &[u8], capacity: usize) -> Self {
+    fn with_content(bytes: &[u8], capacity: usize) -> Self {
         let mut page = Vec::with_capacity(capacity.max(bytes.len()));
         page.extend_from_slice(bytes);
         Self(page.into())
     }
 
     /// Each record with its offset.
-    fn records(&self) -> impl Iterator<Item = (usize, Record<'_>)> {
+    fn records(&self) -> impl Iterator<Item = (usize, EncodedRecord<'_>)> {
         let mut next = 0;
         std::iter::from_fn(move || {
             let start = next;
-            let record = Record::first(&self.0[next..])?;
-            next += record.bytes().len();
+            let record = EncodedRecord::from_prefix(&self.0[next..])?;
+            next += record.as_bytes().len();
             Some((start, record))
         })
     }
@@ -46,7 +46,7 @@ impl RecordPage {
 
 impl Clone for RecordPage {
     fn clone(&self) -> Self {
-        Self::of(&self.0, self.0.capacity())
+        Self::with_content(&self.0, self.0.capacity())
     }
 }
 
@@ -57,14 +57,14 @@ pub(super) struct Pages(Vec<Arc<RecordPage>>);
 
 impl Pages {
     /// All records, in no particular order.
-    pub(super) fn records(&self) -> impl Iterator<Item = Record<'_>> {
+    pub(super) fn records(&self) -> impl Iterator<Item = EncodedRecord<'_>> {
         self.0
             .iter()
             .flat_map(|page| page.records().map(|(_, record)| record))
     }
 
     /// Visits at least those records whose searched texts contain these folded bytes.
-    pub(super) fn scan<'a>(&'a self, needle: &[u8], mut visit: impl FnMut(Record<'a>)) {
+    pub(super) fn scan<'a>(&'a self, needle: &[u8], mut visit: impl FnMut(EncodedRecord<'a>)) {
         let finder = Finder::new(needle);
         let longest = self
             .0
@@ -83,16 +83,16 @@ impl Pages {
             let mut from = 0;
             while let Some(hit) = finder.find(&lowercase[from..]).map(|offset| from + offset)
                 && let Some((start, record)) =
-                    records.find(|(start, record)| hit < start + record.bytes().len())
+                    records.find(|(start, record)| hit < start + record.as_bytes().len())
             {
                 visit(record);
-                from = start + record.bytes().len();
+                from = start + record.as_bytes().len();
             }
         }
     }
 
     /// Visits each record in the order of ids, without the values of gifts that are not accepted.
-    pub(super) fn each(&self, visit: &mut dyn FnMut(&Row)) {
+    pub(super) fn for_each_row(&self, visit: &mut dyn FnMut(&Row)) {
         // They are sorted in reverse, so that the list can shrink from its end while the visitor's
         // own grows.
         let mut records = Vec::with_capacity(self.records().count());
@@ -129,11 +129,11 @@ fn id_prefix(id: &[u8]) -> u128 {
 
 /// Overwrites a row with a record. It reuses the row's cells and `spare_cells`, so that no cell
 /// costs an allocation.
-fn refill_row(row: &mut Row, record: Record<'_>, spare_cells: &mut Vec<Cell>) {
+fn refill_row(row: &mut Row, record: EncodedRecord<'_>, spare_cells: &mut Vec<Cell>) {
     spare_cells.extend(row.cells.drain(..).rev());
     overwrite(&mut row.id, record.id());
 
-    for field in record.own_fields() {
+    for field in record.accepted_fields() {
         if row.cells.is_empty() {
             overwrite(&mut row.source, field.source);
         }
@@ -141,7 +141,7 @@ fn refill_row(row: &mut Row, record: Record<'_>, spare_cells: &mut Vec<Cell>) {
         let mut cell = spare_cells.pop().unwrap_or_default();
         overwrite(&mut cell.field, field.name);
         overwrite(&mut cell.text, field.text);
-        cell.of = Some(field.of);
+        cell.value_type = Some(field.value_type);
         cell.is_typed = field.source == SOURCE_TYPED.as_bytes();
         row.cells.push(cell);
     }
@@ -159,26 +159,26 @@ pub(super) struct Table {
     pub(super) revision: u64,
     pub(super) pages: Pages,
     /// The page that takes new records.
-    open: usize,
+    open_page: usize,
     /// Other pages that have become empty.
-    empty: Vec<usize>,
+    empty_pages: Vec<usize>,
     /// For the hash of an id and a page's number, how many such records the page has. The hash is
     /// keyed, since givers choose ids.
-    places: BTreeMap<(u32, u32), u32>,
+    locations: BTreeMap<(u32, u32), u32>,
     hasher: RandomState,
-    pub(super) records: u64,
+    pub(super) record_count: u64,
     /// How many records each giver gave unasked.
     pub(super) givers: BTreeMap<RelationshipId, u32>,
 }
 
 impl Table {
     /// Adds a record whose id the table does not have.
-    pub(super) fn insert(&mut self, record: Record<'_>) {
-        self.append_to_page(record.bytes());
+    pub(super) fn insert(&mut self, record: EncodedRecord<'_>) {
+        self.append_to_page(record.as_bytes());
 
-        let location = (self.hash(record.id()), self.open as u32);
-        *self.places.entry(location).or_default() += 1;
-        self.records += 1;
+        let location = (self.hash(record.id()), self.open_page as u32);
+        *self.locations.entry(location).or_default() += 1;
+        self.record_count += 1;
         if let Some(giver) = record.giver() {
             *self.givers.entry(giver).or_default() += 1;
         }
@@ -187,27 +187,27 @@ impl Table {
     /// Appends to the open page, after enlarging it or opening another if that is needed.
     fn append_to_page(&mut self, bytes: &[u8]) {
         let pages = &mut self.pages.0;
-        match pages.get_mut(self.open) {
+        match pages.get_mut(self.open_page) {
             Some(page) if page.0.capacity() - page.0.len() >= bytes.len() => {
                 Arc::make_mut(page).0.extend_from_slice(bytes);
             }
             // A small kind gets a small page, since a giver can invent many kinds.
             Some(page) if page.0.len() + bytes.len() <= PAGE_BYTES => {
                 let capacity = PAGE_BYTES.min(2 * (page.0.len() + bytes.len()));
-                let mut larger = RecordPage::of(&page.0, capacity);
+                let mut larger = RecordPage::with_content(&page.0, capacity);
                 larger.0.extend_from_slice(bytes);
                 *page = Arc::new(larger);
             }
             full_page => {
                 let capacity = if full_page.is_some() { PAGE_BYTES } else { 0 };
-                let page = Arc::new(RecordPage::of(bytes, capacity));
-                let former = self.open;
-                self.open = self.empty.pop().unwrap_or(pages.len());
-                match pages.get_mut(self.open) {
+                let page = Arc::new(RecordPage::with_content(bytes, capacity));
+                let former = self.open_page;
+                self.open_page = self.empty_pages.pop().unwrap_or(pages.len());
+                match pages.get_mut(self.open_page) {
                     Some(empty) => *empty = page,
                     None => pages.push(page),
                 }
-                self.shrink(former);
+                self.shrink_page(former);
             }
         }
     }
@@ -218,49 +218,49 @@ impl Table {
             return;
         };
 
-        let length = record.bytes().len();
+        let length = record.as_bytes().len();
         let giver = record.giver();
         let page = &mut Arc::make_mut(&mut self.pages.0[number]).0;
         let end = page.len() - length;
         page.copy_within(start + length.., start);
         page[end..].zeroize();
         page.truncate(end);
-        self.shrink(number);
+        self.shrink_page(number);
 
         let hash = self.hash(id.as_bytes());
-        count_down(self.places.entry((hash, number as u32)));
-        self.records -= 1;
+        decrement(self.locations.entry((hash, number as u32)));
+        self.record_count -= 1;
         if let Some(giver) = giver {
-            count_down(self.givers.entry(giver));
+            decrement(self.givers.entry(giver));
         }
     }
 
     /// Frees the spare capacity of a page that is more than half empty and takes no new records.
-    fn shrink(&mut self, number: usize) {
+    fn shrink_page(&mut self, number: usize) {
         let page = &mut self.pages.0[number];
-        if number != self.open && page.0.len() * 2 < page.0.capacity() {
-            *page = Arc::new(RecordPage::of(&page.0, 0));
+        if number != self.open_page && page.0.len() * 2 < page.0.capacity() {
+            *page = Arc::new(RecordPage::with_content(&page.0, 0));
             if page.0.is_empty() {
-                self.empty.push(number);
+                self.empty_pages.push(number);
             }
         }
     }
 
-    pub(super) fn get(&self, id: &str) -> Option<Record<'_>> {
+    pub(super) fn get(&self, id: &str) -> Option<EncodedRecord<'_>> {
         self.find(id).map(|(_, _, record)| record)
     }
 
     /// About the memory that it takes.
-    pub(super) fn bytes(&self) -> usize {
-        let locations_bytes = self.places.len() * 2 * size_of::<((u32, u32), u32)>();
+    pub(super) fn size_bytes(&self) -> usize {
+        let locations_bytes = self.locations.len() * 2 * size_of::<((u32, u32), u32)>();
         let pages_bytes: usize = self.pages.0.iter().map(|page| page.0.capacity()).sum();
         pages_bytes + locations_bytes
     }
 
     /// A record with its page and its offset there.
-    fn find(&self, id: &str) -> Option<(usize, usize, Record<'_>)> {
+    fn find(&self, id: &str) -> Option<(usize, usize, EncodedRecord<'_>)> {
         let hash = self.hash(id.as_bytes());
-        self.places
+        self.locations
             .range((hash, 0)..)
             .take_while(|((other_hash, _), _)| *other_hash == hash)
             .find_map(|((_, number), _)| {
@@ -276,7 +276,7 @@ impl Table {
 }
 
 /// Takes one off a count, and removes it at zero.
-fn count_down<K: Ord>(count: Entry<'_, K, u32>) {
+fn decrement<K: Ord>(count: Entry<'_, K, u32>) {
     if let Entry::Occupied(mut count) = count {
         *count.get_mut() -= 1;
         if *count.get() == 0 {

@@ -41,26 +41,26 @@ fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now()
         assert!(paths(&index, typed).is_empty(), "{typed}");
     }
     assert_eq!(
-        index.search("LYON", None, 1)[0].record.as_deref(),
+        index.search("LYON", None, 1)[0].record_name.as_deref(),
         Some("Chloé Besson")
     );
     assert!(index.search("lyon", Some("note"), 1).is_empty());
 
-    index.put(&record("contact/1", &[("city", "Lille")]));
+    index.upsert(&record("contact/1", &[("city", "Lille")]));
     assert_eq!(
         (paths(&index, "lyon").len(), paths(&index, "lille").len()),
         (0, 1)
     );
 
     let revision = index.revision("contact");
-    index.put(&record("contact/1", &[]));
+    index.upsert(&record("contact/1", &[]));
     assert_ne!(index.revision("contact"), revision);
     assert_eq!(
-        (paths(&index, "lille").len(), index.kinds()),
+        (paths(&index, "lille").len(), index.kind_counts()),
         (0, vec![("contact".to_owned(), 1)])
     );
-    index.put(&record("contact/2", &[]));
-    assert_eq!((index.kinds().len(), index.bytes()), (0, 0));
+    index.upsert(&record("contact/2", &[]));
+    assert_eq!((index.kind_counts().len(), index.size_bytes()), (0, 0));
 }
 
 #[test]
@@ -130,17 +130,17 @@ fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
             "x".repeat(if step % 499 == 0 { 40_000 } else { step % 300 })
         );
         if step % 7 == 0 {
-            index.put(&record(&path, &[]));
+            index.upsert(&record(&path, &[]));
             model.remove(&number);
         } else {
-            index.put(&record(&path, &[("date", &day), ("text", &text)]));
+            index.upsert(&record(&path, &[("date", &day), ("text", &text)]));
             model.insert(number, text);
         }
     }
 
     let newest_first = Vec::from_iter(model.keys().rev().map(|number| format!("note/{number}")));
     let listed = (0..11)
-        .flat_map(|page| index.records("note", page * 100, 100))
+        .flat_map(|page| index.list_records("note", page * 100, 100))
         .map(|(path, _)| path);
     assert_eq!(Vec::from_iter(listed), newest_first);
     assert_eq!(
@@ -149,7 +149,7 @@ fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
     );
 
     let mut visited = Vec::new();
-    index.each("note", &mut |row| {
+    index.for_each_row("note", &mut |row| {
         visited.push((row.id.clone(), row.text("text").to_owned()))
     });
     let by_id = BTreeMap::from_iter(
@@ -159,7 +159,7 @@ fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
     );
     assert_eq!(visited, Vec::from_iter(by_id));
     assert!(
-        index.bytes()
+        index.size_bytes()
             < 3 * model
                 .values()
                 .map(|text| text.len() as u64 + 60)
@@ -190,11 +190,11 @@ fn each_type_comes_back_as_it_went_in_and_files_are_left_out() {
     }
 
     let mut index = Index::new("");
-    index.put(&all);
+    index.upsert(&all);
     let typed = |of: &str, value: Json| json!({ "type": of, "value": value });
     let expected = json!({ "amount": typed("decimal", json!("-12.5")), "count": typed("integer", json!(3)),
         "is": typed("boolean", json!(true)), "tags": typed("list", json!(["a\nb", 2])) });
-    assert_eq!(index.fields("note/1"), expected);
+    assert_eq!(index.fields_json("note/1"), expected);
     assert_eq!(
         index
             .search("b 2", None, 9)
@@ -227,7 +227,7 @@ fn unlinked_records_are_looked_up_by_phrase_words_and_phone() {
         ("contact/me", &[("name", "Shop")]),
     ]);
 
-    index.put(&Scanned {
+    index.upsert(&ScannedRecord {
         is_linked: true,
         ..record(
             "contact/c",
@@ -239,11 +239,11 @@ fn unlinked_records_are_looked_up_by_phrase_words_and_phone() {
         Lookup::Words("69003 Roux"),
         Lookup::Phone("+33612345678"),
     ] {
-        assert_eq!(index.unlinked(lookup), ["contact/a"]);
+        assert_eq!(index.find_unlinked(lookup), ["contact/a"]);
     }
     assert_eq!(
         [Lookup::Words("emi rou"), Lookup::Beginnings("emi rou")]
-            .map(|one| index.unlinked(one).len()),
+            .map(|one| index.find_unlinked(one).len()),
         [0, 2]
     );
 }
@@ -275,12 +275,12 @@ fn the_table_finds_own_contacts_and_nothing_that_a_stranger_gave() {
     ]);
     let zoe = RelationshipId::from_bytes([7; 16]);
     let hers = [("name", "Zoé Bernard"), ("customer_number", "17")];
-    index.put(&Scanned {
+    index.upsert(&ScannedRecord {
         is_linked: true,
         customer: Some(zoe),
         ..record("contact/z", &hers)
     });
-    index.put(&Scanned {
+    index.upsert(&ScannedRecord {
         is_linked: true,
         customer: Some(zoe),
         ..record("contact/y", &[("name", "Her son")])
@@ -290,7 +290,7 @@ fn the_table_finds_own_contacts_and_nothing_that_a_stranger_gave() {
     let found = |text| {
         Vec::from_iter(
             index
-                .unconnected(&words(text), 0, 9)
+                .search_unlinked_contacts(&words(text), 0, 9)
                 .1
                 .into_iter()
                 .map(|(record, _)| record),
@@ -304,7 +304,7 @@ fn the_table_finds_own_contacts_and_nothing_that_a_stranger_gave() {
     assert_eq!([found("emile"), found("33612345678")], [["contact/a"]; 2]);
     assert!(found("yon").is_empty() && found("@").is_empty());
     assert_eq!(
-        Vec::from_iter(index.customers_with(&words("lyon zoe"))),
+        Vec::from_iter(index.search_customers(&words("lyon zoe"))),
         [(zoe, 0b10)]
     );
     assert_eq!(index.contacts_of(&[zoe])[&zoe].0, "contact/z");
@@ -327,10 +327,10 @@ fn the_books_are_made_again_only_for_a_change_that_they_show() {
         .iter_mut()
         .for_each(|field| field.source = "import:Grandval/orders.csv");
     let mut index = Index::new("");
-    index.put(&answer);
-    let mut are_kept = |change: Scanned<'_>| {
+    index.upsert(&answer);
+    let mut are_kept = |change: ScannedRecord<'_>| {
         let before = index.books();
-        index.put(&change);
+        index.upsert(&change);
         Arc::ptr_eq(&before, &index.books())
     };
     assert!(are_kept(record(
@@ -358,7 +358,7 @@ fn the_books_are_made_again_only_for_a_change_that_they_show() {
 fn books_that_are_being_made_keep_their_snapshot_while_the_index_changes() {
     let mut index = index_of(&[("transaction/1", &[("date", "2026-01-05"), ("amount", "-3")])]);
     let earlier = index.lazy_books();
-    index.put(&record(
+    index.upsert(&record(
         "transaction/2",
         &[("date", "2026-01-06"), ("amount", "-4")],
     ));
@@ -371,10 +371,10 @@ fn books_that_are_being_made_keep_their_snapshot_while_the_index_changes() {
 #[test]
 fn a_gift_that_is_removed_gives_its_room_back() {
     let mut index = Index::new("");
-    index.put(&waiting(record("note/given-1", &[("text", "Chloé")])));
+    index.upsert(&waiting(record("note/given-1", &[("text", "Chloé")])));
     assert!(index.budgets.bytes() > 0);
-    index.put(&record("note/given-1", &[]));
-    assert_eq!((index.budgets.bytes(), index.gifts().len()), (0, 0));
+    index.upsert(&record("note/given-1", &[]));
+    assert_eq!((index.budgets.bytes(), index.gift_counts().len()), (0, 0));
 }
 
 #[test]
@@ -384,7 +384,7 @@ fn a_little_free_room_does_not_make_a_refill_worth_it() {
     let mut paths = Vec::new();
     while !index.is_over_budget() {
         paths.push(format!("note/given-{}", paths.len()));
-        index.put(&waiting(record(
+        index.upsert(&waiting(record(
             &paths[paths.len() - 1],
             &[("text", &long)],
         )));
@@ -393,7 +393,7 @@ fn a_little_free_room_does_not_make_a_refill_worth_it() {
     for (removed, is_worth_it) in [(10, false), (paths.len() / 2 + 10, true)] {
         paths[..removed]
             .iter()
-            .for_each(|path| index.put(&record(path, &[])));
+            .for_each(|path| index.upsert(&record(path, &[])));
         assert_eq!(index.budgets.is_worth_refilling(), is_worth_it);
     }
 }
@@ -403,24 +403,24 @@ fn what_waits_for_a_yes_is_found_but_never_visited_and_takes_bounded_room() {
     let mut index = Index::new("");
     let long = "\u{1}".repeat(TEXT_MAX_BYTES * 2);
     for number in 0..5_000 {
-        index.put(&waiting(record(
+        index.upsert(&waiting(record(
             &format!("note/given-{number}"),
             &[("a", "lamp"), ("b", &long)],
         )));
     }
 
-    index.put(&record("note/own", &[("a", "chair")]));
+    index.upsert(&record("note/own", &[("a", "chair")]));
     let mut visited = Vec::new();
-    index.each("note", &mut |row| visited.push(row.id.clone()));
+    index.for_each_row("note", &mut |row| visited.push(row.id.clone()));
     assert_eq!(
         (visited, paths(&index, "lamp").len()),
         (vec!["own".to_owned()], 10)
     );
     assert_eq!(
-        (index.gifts(), index.text("note/given-0", "a")),
+        (index.gift_counts(), index.field_text("note/given-0", "a")),
         (vec![(GIVER, "note".to_owned(), 5_000)], None)
     );
-    assert!(index.bytes() < 2 * budget::Class::Waiting.max_bytes()[0] as u64);
+    assert!(index.size_bytes() < 2 * budget::BudgetClass::Waiting.max_bytes()[0] as u64);
 }
 
 #[test]
@@ -429,17 +429,21 @@ fn junk_mail_takes_its_own_room_and_the_next_senders_bill_is_still_found() {
     let long = "junk ".repeat(13_000);
     let junk = |number: usize| format!("document/{number}");
     for number in 0..500 {
-        index.put(&record(
+        index.upsert(&record(
             &junk(number),
             &[("title", "offer"), ("text", &long), ("received_at", "2027")],
         ));
     }
     assert!(
-        index.is_over_budget() && index.bytes() < 2 * budget::Class::Mail.max_bytes()[0] as u64
+        index.is_over_budget()
+            && index.size_bytes() < 2 * budget::BudgetClass::Mail.max_bytes()[0] as u64
     );
-    assert_eq!(index.text(&junk(499), "title").as_deref(), Some("offer"));
+    assert_eq!(
+        index.field_text(&junk(499), "title").as_deref(),
+        Some("offer")
+    );
 
-    index.put(&record(
+    index.upsert(&record(
         "document/bill",
         &[
             ("text", "meter"),
@@ -449,7 +453,7 @@ fn junk_mail_takes_its_own_room_and_the_next_senders_bill_is_still_found() {
     ));
     assert_eq!(paths(&index, "meter"), ["document/bill/text"]);
     assert!(!index.budgets.is_worth_refilling());
-    (0..450).for_each(|number| index.put(&record(&junk(number), &[])));
+    (0..450).for_each(|number| index.upsert(&record(&junk(number), &[])));
     assert!(index.budgets.is_worth_refilling());
 }
 
@@ -458,14 +462,14 @@ fn a_huge_answer_takes_bounded_room_and_its_short_values_still_count() {
     let mut index = Index::new("");
     let long = "a".repeat(250_000);
     for number in 0..300 {
-        index.put(&record(
+        index.upsert(&record(
             &format!("note/given-{number}"),
             &[("amount", "12"), ("body", &long)],
         ));
     }
-    assert!(index.bytes() < budget::Class::Given.max_bytes()[1] as u64);
+    assert!(index.size_bytes() < budget::BudgetClass::Given.max_bytes()[1] as u64);
     assert_eq!(
-        index.text("note/given-299", "amount").as_deref(),
+        index.field_text("note/given-299", "amount").as_deref(),
         Some("12")
     );
 }
@@ -476,17 +480,17 @@ fn field(name: &str, value: Value) -> ScannedField<'_> {
         value: Cow::Owned(value),
         at: Timestamp::from_millis(0),
         source: "typed",
-        waits: false,
+        awaits_acceptance: false,
     }
 }
 
-fn record<'a>(path: &'a str, fields: &[(&'a str, &str)]) -> Scanned<'a> {
+fn record<'a>(path: &'a str, fields: &[(&'a str, &str)]) -> ScannedRecord<'a> {
     let (kind, id) = path.split_once('/').unwrap();
     let fields = fields
         .iter()
         .map(|(name, text)| field(name, Value::text(*text)))
         .collect();
-    Scanned {
+    ScannedRecord {
         kind,
         id,
         fields,
@@ -496,12 +500,12 @@ fn record<'a>(path: &'a str, fields: &[(&'a str, &str)]) -> Scanned<'a> {
     }
 }
 
-fn waiting(mut record: Scanned<'_>) -> Scanned<'_> {
+fn waiting(mut record: ScannedRecord<'_>) -> ScannedRecord<'_> {
     record
         .fields
         .iter_mut()
-        .for_each(|field| field.waits = true);
-    Scanned {
+        .for_each(|field| field.awaits_acceptance = true);
+    ScannedRecord {
         giver: Some(GIVER),
         ..record
     }
@@ -511,7 +515,7 @@ fn index_of(records: &[(&str, &[(&str, &str)])]) -> Index {
     let mut index = Index::new("");
     records
         .iter()
-        .for_each(|(path, fields)| index.put(&record(path, fields)));
+        .for_each(|(path, fields)| index.upsert(&record(path, fields)));
     index
 }
 

@@ -32,18 +32,18 @@ pub(super) fn compare(a: &[u8], b: &[u8]) -> Ordering {
 
 /// How well a word matches a text, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Fit {
+pub(super) enum MatchQuality {
     Whole,
     Beginning,
 }
 
 /// The folded words that somebody looks for. There is at least one.
-pub(super) struct Words(Vec<Vec<u8>>);
+pub(super) struct SearchWords(Vec<Vec<u8>>);
 
-impl Words {
+impl SearchWords {
     /// Up to `count_max` words of a text, or `None` if it has none.
-    pub(super) fn of(text: &str, count_max: usize) -> Option<Self> {
-        let words: Vec<Vec<u8>> = split(fold(text).as_bytes())
+    pub(super) fn parse(text: &str, count_max: usize) -> Option<Self> {
+        let words: Vec<Vec<u8>> = split_words(fold(text).as_bytes())
             .take(count_max)
             .map(<[u8]>::to_vec)
             .collect();
@@ -66,18 +66,19 @@ impl Words {
     }
 
     /// The worst fit of any of the words in a searched text, or `None` if one is missing.
-    pub(super) fn fit(&self, text: &[u8]) -> Option<Fit> {
-        self.iter()
-            .try_fold(Fit::Whole, |worst, word| Some(worst.max(fit(word, text)?)))
+    pub(super) fn match_quality(&self, text: &[u8]) -> Option<MatchQuality> {
+        self.iter().try_fold(MatchQuality::Whole, |worst, word| {
+            Some(worst.max(match_word(word, text)?))
+        })
     }
 
     /// Whether a searched text has the words one after the other.
-    pub(super) fn are_phrase_in(&self, text: &[u8]) -> bool {
-        if self.fit(text) != Some(Fit::Whole) {
+    pub(super) fn match_phrase(&self, text: &[u8]) -> bool {
+        if self.match_quality(text) != Some(MatchQuality::Whole) {
             return false;
         }
 
-        let text_words: Vec<&[u8]> = split(text).collect();
+        let text_words: Vec<&[u8]> = split_words(text).collect();
         text_words.windows(self.0.len()).any(|run| {
             run.iter()
                 .zip(self.iter())
@@ -87,28 +88,28 @@ impl Words {
 }
 
 /// The best fit of a folded word in a searched text.
-pub(super) fn fit(word: &[u8], text: &[u8]) -> Option<Fit> {
+pub(super) fn match_word(word: &[u8], text: &[u8]) -> Option<MatchQuality> {
     let first = *word.first()?;
     let last_start = text.len().checked_sub(word.len())?;
     let mut best = None;
     for start in memchr::memchr2_iter(first, first.to_ascii_uppercase(), &text[..=last_start]) {
         let end = start + word.len();
-        let begins_word = start == 0 || !is_in_word(text[start - 1]);
+        let begins_word = start == 0 || !is_word_byte(text[start - 1]);
         if begins_word && text[start..end].eq_ignore_ascii_case(word) {
-            if !text.get(end).copied().is_some_and(is_in_word) {
-                return Some(Fit::Whole);
+            if !text.get(end).copied().is_some_and(is_word_byte) {
+                return Some(MatchQuality::Whole);
             }
-            best = Some(Fit::Beginning);
+            best = Some(MatchQuality::Beginning);
         }
     }
     best
 }
 
-fn split(text: &[u8]) -> impl Iterator<Item = &[u8]> {
-    text.split(|byte| !is_in_word(*byte))
+fn split_words(text: &[u8]) -> impl Iterator<Item = &[u8]> {
+    text.split(|byte| !is_word_byte(*byte))
         .filter(|word| !word.is_empty())
 }
 
-const fn is_in_word(byte: u8) -> bool {
+const fn is_word_byte(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || !byte.is_ascii()
 }

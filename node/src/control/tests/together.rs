@@ -3,14 +3,14 @@
 use std::{sync::Arc, time::Duration};
 
 use allod_daemon::engine;
-use allod_formats::time_text::{known_time, now, parse_rfc3339};
-use allod_platform::signals::Farewell;
+use allod_formats::time_text::{format_sortable, now, parse_rfc3339};
+use allod_platform::signals::ShutdownCause;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 
 use crate::{
     fixtures::{TestHome, call},
-    run::{Daemon, Parts},
+    run::{Daemon, DaemonConfig},
 };
 
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -22,7 +22,7 @@ struct Running {
 
 async fn started(home: &TestHome) -> Daemon {
     // `parts` also lets this test's program serve as the reader that `doctor` starts.
-    let parts = Parts {
+    let parts = DaemonConfig {
         make_opener: Box::new(engine::make_opener),
         ..home.parts(&Arc::default(), None)
     };
@@ -51,7 +51,10 @@ impl Running {
 
     async fn restarted(self) -> Self {
         let Self { home, daemon } = self;
-        daemon.until(async { Farewell::Terminated }).await.unwrap();
+        daemon
+            .run_until(async { ShutdownCause::Terminated })
+            .await
+            .unwrap();
         let daemon = started(&home).await;
         Self { home, daemon }
     }
@@ -262,7 +265,7 @@ async fn an_ask_is_shown_as_it_was_made_and_lent_until_the_day_that_the_answer_n
         )
         .await;
     let [asked, answered] =
-        [30, 5].map(|days| known_time(now().after(Duration::from_secs(days * 86_400))));
+        [30, 5].map(|days| format_sortable(now().after(Duration::from_secs(days * 86_400))));
     let ask = json!({
         "peer": "alice", "selectors": ["contact/me/city"], "optional": ["contact/me/phone"], "purpose": "delivery",
         "until": asked, "mode": "once",

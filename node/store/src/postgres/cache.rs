@@ -48,47 +48,47 @@ impl Cache {
         let rows = self.old.read(start, end, limit)?;
 
         // The gaps on either side move too, so that an empty table stays known as a whole.
-        let (range_start, range_end) = self.old.range_of(start)?;
-        let gap_start = match self.old.within(range_start, start).next_back() {
+        let (range_start, range_end) = self.old.range_containing(start)?;
+        let gap_start = match self.old.rows_between(range_start, start).next_back() {
             Some((previous_key, _)) => successor(previous_key),
             None => range_start.to_vec(),
         };
-        let gap_end = match self.old.within(start, range_end).nth(rows.len()) {
+        let gap_end = match self.old.rows_between(start, range_end).nth(rows.len()) {
             Some((next_key, _)) => next_key.to_vec(),
             None => range_end.to_vec(),
         };
 
-        self.learn(&gap_start, &gap_end, &rows);
+        self.insert_range(&gap_start, &gap_end, &rows);
         Some(rows)
     }
 
     /// Caches these rows as all that there are from `start` to before `end`. A long listing is not
     /// cached, since it would push out all that is used often.
-    pub(super) fn learn(&mut self, start: &[u8], end: &[u8], rows: &[Row]) {
+    pub(super) fn insert_range(&mut self, start: &[u8], end: &[u8], rows: &[Row]) {
         let size_bytes: usize = rows
             .iter()
             .map(|(key, value)| key.len() + value.len() + ENTRY_BYTES)
             .sum();
         if size_bytes <= self.generation_max_bytes / 8 {
-            self.make_room();
+            self.rotate_if_full();
             for (key, value) in rows {
                 self.young.set(key, Some(value));
             }
-            self.young.cover(start, end);
+            self.young.add_range(start, end);
         }
     }
 
     /// Applies a committed write. `None` is a deletion.
     pub(super) fn write(&mut self, key: &[u8], value: Option<&[u8]>) {
-        self.make_room();
-        if self.old.range_of(key).is_some() {
+        self.rotate_if_full();
+        if self.old.range_containing(key).is_some() {
             self.old.set(key, value);
         }
         self.young.set(key, value);
-        self.young.cover(key, &successor(key));
+        self.young.add_range(key, &successor(key));
     }
 
-    fn make_room(&mut self) {
+    fn rotate_if_full(&mut self) {
         // Writes make the old generation grow too.
         let old_bytes = self.old.size_bytes.max(self.generation_max_bytes);
         if self.young.size_bytes + old_bytes >= 2 * self.generation_max_bytes {
@@ -99,9 +99,9 @@ impl Cache {
 
 impl Generation {
     fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
-        let (_, known_end) = self.range_of(start)?;
+        let (_, known_end) = self.range_containing(start)?;
         let rows: Vec<Row> = self
-            .within(start, end.min(known_end))
+            .rows_between(start, end.min(known_end))
             .take(limit)
             .map(|(key, value)| (key.to_vec(), value.to_vec()))
             .collect();
@@ -109,7 +109,11 @@ impl Generation {
         if is_complete { Some(rows) } else { None }
     }
 
-    fn within(&self, start: &[u8], end: &[u8]) -> impl DoubleEndedIterator<Item = (&[u8], &[u8])> {
+    fn rows_between(
+        &self,
+        start: &[u8],
+        end: &[u8],
+    ) -> impl DoubleEndedIterator<Item = (&[u8], &[u8])> {
         let rows = self
             .rows
             .range::<[u8], _>((Bound::Included(start), Bound::Excluded(end)));
@@ -124,7 +128,7 @@ impl Generation {
         before.next_back().map(|(start, end)| (&**start, &**end))
     }
 
-    fn range_of(&self, key: &[u8]) -> Option<(&[u8], &[u8])> {
+    fn range_containing(&self, key: &[u8]) -> Option<(&[u8], &[u8])> {
         self.range_before(key).filter(|(_, end)| key < *end)
     }
 
@@ -139,7 +143,7 @@ impl Generation {
     }
 
     /// Adds a range, and joins it with those that it touches.
-    fn cover(&mut self, start: &[u8], end: &[u8]) {
+    fn add_range(&mut self, start: &[u8], end: &[u8]) {
         let mut start: Box<[u8]> = start.into();
         let mut end: Box<[u8]> = end.into();
         while let Some((from, to)) = self.range_before(&end).filter(|(_, to)| **to >= *start) {
@@ -167,9 +171,9 @@ mod tests {
         for number in 0..3_000_u32 {
             let key = number.to_be_bytes();
             match number {
-                0 => cache.learn(&[], &[u8::MAX], &[]),
+                0 => cache.insert_range(&[], &[u8::MAX], &[]),
                 1..2_000 => cache.write(&key, Some(&[0; 200])),
-                _ => cache.learn(&key, &successor(&key), &[(key.to_vec(), vec![0; 200])]),
+                _ => cache.insert_range(&key, &successor(&key), &[(key.to_vec(), vec![0; 200])]),
             }
 
             let entries = [&cache.young, &cache.old]

@@ -17,13 +17,13 @@ use tokio::{
 use tokio_postgres::{AsyncMessage, Client, Config};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
-use super::{fault::Fault, target::Target};
+use super::{fault::Fault, target::DatabaseTarget};
 
 /// How long a host may stay silent before the next one is tried beside it.
 const HEAD_START: Duration = Duration::from_secs(1);
 
 /// How long a statement may take before its server is asked whether it still lets anybody in.
-const DOUBT_AFTER: Duration = Duration::from_secs(3);
+const HANG_CHECK_INTERVAL: Duration = Duration::from_secs(3);
 
 /// An open connection, which is closed on drop.
 pub struct Connection {
@@ -51,7 +51,7 @@ pub struct Warnings(Arc<AtomicBool>);
 
 impl Warnings {
     /// Fails if a warning came since the last call.
-    pub fn confirm_none(&self) -> Result<(), Fault> {
+    pub fn require_none(&self) -> Result<(), Fault> {
         if self.0.swap(false, Ordering::SeqCst) {
             Err(Fault::Unreplicated)
         } else {
@@ -62,10 +62,10 @@ impl Warnings {
 
 impl Connection {
     /// Connects to the first host that lets us in. The current runtime drives the connection.
-    pub async fn open(target: &Target) -> Result<Self, Fault> {
-        let tls = MakeRustlsConnect::new(target.tls()?);
-        let connect_timeout = target.connect_within();
-        let hosts = target.hosts();
+    pub async fn open(target: &DatabaseTarget) -> Result<Self, Fault> {
+        let tls = MakeRustlsConnect::new(target.tls_config()?);
+        let connect_timeout = target.connect_timeout();
+        let hosts = target.host_configs();
         let has_other_hosts = hosts.len() > 1;
 
         let (host, (client, mut connection)) = first_to_connect(hosts, |host| {
@@ -110,14 +110,14 @@ impl Connection {
 
     /// Returns once this host hangs, if there are others to turn to. Await it beside a statement
     /// that may be slow.
-    pub fn hung(&self) -> impl Future<Output = ()> + use<> {
+    pub fn wait_until_hung(&self) -> impl Future<Output = ()> + use<> {
         let probe = self.probe.clone();
         async move {
             let Some(probe) = probe else {
                 return std::future::pending().await;
             };
             loop {
-                tokio::time::sleep(DOUBT_AFTER).await;
+                tokio::time::sleep(HANG_CHECK_INTERVAL).await;
                 let connecting = probe.host.connect(probe.tls.clone());
                 if timeout(probe.connect_timeout, connecting).await.is_err() {
                     return;

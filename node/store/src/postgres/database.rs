@@ -15,11 +15,11 @@ use super::{
     schema,
     secret::Secret,
     session::{Parameters, Session},
-    target::Target,
+    target::DatabaseTarget,
 };
 
 /// The most shared rows that one statement reads.
-pub const COMPANY_PAGE: usize = 500;
+pub const COMPANY_PAGE_ROWS: usize = 500;
 
 /// Why a call failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl From<tokio_postgres::Error> for DatabaseError {
 /// Whether a shard may be served. Another case needs another version of the schema, since nodes
 /// refuse an unknown one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum ShardState {
     /// Its first rows are being written.
     Filling,
     Ready,
@@ -63,7 +63,7 @@ pub enum State {
     Restoring,
 }
 
-impl State {
+impl ShardState {
     /// Its name in the column `state`.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
@@ -88,7 +88,7 @@ impl State {
 /// It is JSON, so that nodes of different versions read what they know of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Notice {
+pub struct ShardNotice {
     /// The URL at which the other nodes reach its gateway.
     pub gateway: Option<String>,
     /// The SHA-256 of that gateway's certificate.
@@ -107,12 +107,12 @@ pub struct Notice {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShardRow {
     pub shard: u8,
-    pub state: State,
+    pub state: ShardState,
     /// The id of the last takeover, unless that writer has stopped in order.
     pub writer: Option<String>,
     pub position: i64,
     /// Empty until its writer has announced something, or if that does not open.
-    pub notice: Notice,
+    pub notice: ShardNotice,
     /// The sum of the versions of all shared rows, which grows with each change of one.
     pub company_version: i64,
 }
@@ -133,14 +133,14 @@ pub struct Replicas {
     /// How many of them a commit waits for. `None` if the role may not see that.
     pub synchronous: Option<i64>,
     /// Whether `synchronous_standby_names` names any.
-    pub is_waited_for: bool,
+    pub has_synchronous_standbys: bool,
     /// Whether `fsync` is on.
-    pub is_synced: bool,
+    pub is_fsync_on: bool,
 }
 
 /// A database with a store, and the secret that opens it. Each call tries once.
 pub struct Database {
-    pub(super) target: Target,
+    pub(super) target: DatabaseTarget,
     pub(super) secret: Secret,
     session: Mutex<Session>,
 }
@@ -150,22 +150,22 @@ impl Database {
     ///
     /// # Errors
     /// If the database is unreachable, or has no store of this version and this secret.
-    pub fn open(target: Target, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
+    pub fn open(target: DatabaseTarget, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
         let database = Self::new(target, secret);
-        database.confirm()?;
+        database.verify()?;
         Ok(Arc::new(database))
     }
 
     /// Like [`Database::open`], but creates the tables if there are none. An empty schema may have
     /// been created before.
-    pub fn create(target: Target, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
+    pub fn create(target: DatabaseTarget, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
         let database = Self::new(target, secret);
         database.create_tables_if_missing()?;
-        database.confirm()?;
+        database.verify()?;
         Ok(Arc::new(database))
     }
 
-    fn new(target: Target, secret: Secret) -> Self {
+    fn new(target: DatabaseTarget, secret: Secret) -> Self {
         Self {
             session: Mutex::new(Session::new(&target)),
             target,
@@ -174,7 +174,7 @@ impl Database {
     }
 
     fn create_tables_if_missing(&self) -> Result<(), DatabaseError> {
-        let parts = self.one(schema::PARTS, &[])?;
+        let parts = self.query_one(schema::EXISTING_PARTS, &[])?;
         let has_tables: bool = parts.try_get(1)?;
         if has_tables {
             return Ok(());
@@ -202,8 +202,8 @@ impl Database {
 
     /// Its hosts and name, without a password. It does not wait.
     #[must_use]
-    pub fn place(&self) -> String {
-        self.target.place()
+    pub fn location(&self) -> String {
+        self.target.location()
     }
 
     /// The company's secret. It does not wait.
@@ -213,12 +213,12 @@ impl Database {
     }
 
     /// All shards, by their number.
-    pub fn shards(&self) -> Result<Vec<ShardRow>, DatabaseError> {
-        self.shards_through(&mut self.session())
+    pub fn load_shards(&self) -> Result<Vec<ShardRow>, DatabaseError> {
+        self.load_shards_with(&mut self.session())
     }
 
-    /// Adds a shard without rows, which is [`State::Filling`]. Returns `false` if that number is
-    /// taken.
+    /// Adds a shard without rows, which is [`ShardState::Filling`]. Returns `false` if that number
+    /// is taken.
     ///
     /// `settings` are the caller's own, and are kept for the homes that join it.
     pub fn add_shard(
@@ -233,17 +233,13 @@ impl Database {
 
         // A number may have been in use before the database went back. Shard 0 may be moved in from
         // an old copy.
-        let position = if shard == 0 {
-            0
-        } else {
-            beyond_all_positions()
-        };
+        let position = if shard == 0 { 0 } else { unreached_position() };
         let parameters: Parameters<'_> = &[&i32::from(shard), &position, &vault, &settings];
         let inserted = self.session().query(schema::ADD_SHARD, parameters)?;
         Ok(!inserted.is_empty())
     }
 
-    /// Replaces the settings of a shard that is still [`State::Filling`].
+    /// Replaces the settings of a shard that is still [`ShardState::Filling`].
     pub fn replace_settings(&self, shard: u8, settings: &[u8]) -> Result<(), DatabaseError> {
         let sealed = self.secret.seal("settings", &shard.to_string(), settings);
         self.session()
@@ -251,33 +247,35 @@ impl Database {
         Ok(())
     }
 
-    /// Makes a shard [`State::WentBack`], unless somebody has committed since `row` was read.
-    pub fn declare_went_back(&self, row: &ShardRow) -> Result<(), DatabaseError> {
+    /// Makes a shard [`ShardState::WentBack`], unless somebody has committed since `row` was read.
+    pub fn mark_went_back(&self, row: &ShardRow) -> Result<(), DatabaseError> {
         let parameters: Parameters<'_> = &[&i32::from(row.shard), &(row.position + 1)];
-        self.session().query(schema::WENT_BACK, parameters)?;
+        self.session().query(schema::MARK_WENT_BACK, parameters)?;
         Ok(())
     }
 
     /// Counts the rows of a shard.
-    pub fn rows(&self, shard: u8) -> Result<u64, DatabaseError> {
-        let count: i64 = self.one(schema::COUNT, &[&i32::from(shard)])?.try_get(0)?;
+    pub fn count_rows(&self, shard: u8) -> Result<u64, DatabaseError> {
+        let count: i64 = self
+            .query_one(schema::COUNT, &[&i32::from(shard)])?
+            .try_get(0)?;
         Ok(count.unsigned_abs())
     }
 
     /// The settings that a shard was added with.
-    pub fn settings(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
-        let row = self.one(schema::SETTINGS, &[&i32::from(shard)])?;
-        self.opened("settings", shard, &row)
+    pub fn load_settings(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
+        let row = self.query_one(schema::SETTINGS, &[&i32::from(shard)])?;
+        self.open_column("settings", shard, &row)
     }
 
     /// A shard's vault, as it is now.
-    pub fn vault(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
-        let row = self.one(schema::VAULT, &[&i32::from(shard)])?;
-        self.opened("vault", shard, &row)
+    pub fn load_vault(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
+        let row = self.query_one(schema::VAULT, &[&i32::from(shard)])?;
+        self.open_column("vault", shard, &row)
     }
 
     /// Up to 500 of the shared rows that are not `known` with their present version.
-    pub fn company_rows(
+    pub fn load_company_rows(
         &self,
         known: &BTreeMap<String, i64>,
     ) -> Result<Vec<CompanyRow>, DatabaseError> {
@@ -286,8 +284,8 @@ impl Database {
             .map(|(name, version)| (self.secret.blind(name), version))
             .unzip();
         let rows = self.session().query(
-            schema::COMPANY,
-            &[&names, &versions, &(COMPANY_PAGE as i64)],
+            schema::READ_COMPANY,
+            &[&names, &versions, &(COMPANY_PAGE_ROWS as i64)],
         )?;
         rows.iter().map(|row| self.open_company_row(row)).collect()
     }
@@ -362,7 +360,7 @@ impl Database {
     /// Afterwards this value opens nothing. Returns `false`, and changes nothing, if a shard has a
     /// writer or gets one meanwhile.
     pub fn replace_secret(&self, new: &Secret) -> Result<bool, DatabaseError> {
-        let shards = self.shards()?;
+        let shards = self.load_shards()?;
         if shards.iter().any(|row| row.writer.is_some()) {
             return Ok(false);
         }
@@ -373,8 +371,8 @@ impl Database {
         let mut settings = Vec::new();
         for row in &shards {
             let shard = row.shard.to_string();
-            vaults.push(new.seal("vault", &shard, &self.vault(row.shard)?));
-            settings.push(new.seal("settings", &shard, &self.settings(row.shard)?));
+            vaults.push(new.seal("vault", &shard, &self.load_vault(row.shard)?));
+            settings.push(new.seal("settings", &shard, &self.load_settings(row.shard)?));
         }
 
         let mut known = BTreeMap::new();
@@ -382,7 +380,7 @@ impl Database {
         let mut names = Vec::new();
         let mut values = Vec::new();
         loop {
-            let page = self.company_rows(&known)?;
+            let page = self.load_company_rows(&known)?;
             if page.is_empty() {
                 break;
             }
@@ -417,26 +415,26 @@ impl Database {
     }
 
     /// How the leader replicates.
-    pub fn replicas(&self) -> Result<Replicas, DatabaseError> {
-        let row = self.one(schema::REPLICAS, &[])?;
+    pub fn load_replicas(&self) -> Result<Replicas, DatabaseError> {
+        let row = self.query_one(schema::REPLICAS, &[])?;
         let hidden: i64 = row.try_get(2)?;
         let synchronous = row.try_get(1)?;
         Ok(Replicas {
             following: row.try_get(0)?,
             synchronous: if hidden == 0 { Some(synchronous) } else { None },
-            is_waited_for: row.try_get(3)?,
-            is_synced: row.try_get(4)?,
+            has_synchronous_standbys: row.try_get(3)?,
+            is_fsync_on: row.try_get(4)?,
         })
     }
 
     /// The bytes that the rows of all shards take, with their index.
     pub fn size_bytes(&self) -> Result<u64, DatabaseError> {
-        let size: i64 = self.one(schema::SIZE, &[])?.try_get(0)?;
+        let size: i64 = self.query_one(schema::SIZE, &[])?.try_get(0)?;
         Ok(size.unsigned_abs())
     }
 
-    /// Like [`Database::shards`], but on the caller's connection.
-    pub(super) fn shards_through(
+    /// Like [`Database::load_shards`], but on the caller's connection.
+    pub(super) fn load_shards_with(
         &self,
         session: &mut Session,
     ) -> Result<Vec<ShardRow>, DatabaseError> {
@@ -447,7 +445,7 @@ impl Database {
     fn parse_shard_row(&self, row: &Row) -> Result<ShardRow, DatabaseError> {
         let shard =
             u8::try_from(row.try_get::<_, i32>(0)?).map_err(|_| DatabaseError::Damaged("shard"))?;
-        let state = State::parse(row.try_get(1)?).ok_or(DatabaseError::Damaged("state"))?;
+        let state = ShardState::parse(row.try_get(1)?).ok_or(DatabaseError::Damaged("state"))?;
         let sealed_notice: Option<&[u8]> = row.try_get(4)?;
         let notice = sealed_notice
             .and_then(|sealed| self.secret.open("notice", &shard.to_string(), sealed).ok())
@@ -473,7 +471,7 @@ impl Database {
     }
 
     /// Decrypts a row's first value, which comes from the column `column` of this shard.
-    pub(super) fn opened(
+    pub(super) fn open_column(
         &self,
         column: &'static str,
         shard: u8,
@@ -485,8 +483,8 @@ impl Database {
     }
 
     /// Checks that the database has a store of this version that was created with our secret.
-    fn confirm(&self) -> Result<(), DatabaseError> {
-        let has_tables: bool = self.one(schema::PARTS, &[])?.try_get(1)?;
+    fn verify(&self) -> Result<(), DatabaseError> {
+        let has_tables: bool = self.query_one(schema::EXISTING_PARTS, &[])?.try_get(1)?;
         if !has_tables {
             return Err(DatabaseError::NoStore);
         }
@@ -500,7 +498,7 @@ impl Database {
             });
         }
 
-        let proof = self.one(schema::PROOF, &[])?;
+        let proof = self.query_one(schema::PROOF, &[])?;
         self.secret
             .open("proof", "", proof.try_get(0)?)
             .map(drop)
@@ -509,12 +507,16 @@ impl Database {
 
     /// Runs a statement that only reads, and returns its first row. An empty result means that the
     /// shard does not exist.
-    fn one(&self, sql: &'static str, parameters: Parameters<'_>) -> Result<Row, DatabaseError> {
+    fn query_one(
+        &self,
+        sql: &'static str,
+        parameters: Parameters<'_>,
+    ) -> Result<Row, DatabaseError> {
         let mut session = self.session();
         // The connection may have broken while it was idle, and these statements change nothing.
         let rows = session
             .query(sql, parameters)
-            .or_else(|fault| match fault.word() {
+            .or_else(|fault| match fault.kind() {
                 "lost" => session.query(sql, parameters),
                 _ => Err(fault),
             });
@@ -536,7 +538,7 @@ fn seal_company_row(secret: &Secret, name: &str, version: i64, value: &[u8]) -> 
 
 /// A position that no shard has reached: the microseconds since 1970. No shard commits a million
 /// times a second.
-pub(super) fn beyond_all_positions() -> i64 {
+pub(super) fn unreached_position() -> i64 {
     SystemTime::now()
         .duration_since(UNIX_EPOCH)
         .map_or(0, |since| i64::try_from(since.as_micros()).unwrap_or(0))

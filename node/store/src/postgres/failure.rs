@@ -8,7 +8,7 @@ use super::{database::DatabaseError, fault::Fault, target::BadUrl};
 impl From<Fault> for Failure {
     fn from(fault: Fault) -> Self {
         NodeRefusal::MirrorFailed {
-            fault: fault.word().to_owned(),
+            fault: fault.kind().to_owned(),
             sqlstate: fault.sqlstate().to_owned(),
         }
         .into()
@@ -28,7 +28,7 @@ impl From<DatabaseError> for Failure {
     fn from(error: DatabaseError) -> Self {
         match error {
             DatabaseError::Fault(fault) => NodeRefusal::DatabaseFailed {
-                fault: fault.word().to_owned(),
+                fault: fault.kind().to_owned(),
                 sqlstate: fault.sqlstate().to_owned(),
             },
             DatabaseError::NoStore => NodeRefusal::DatabaseEmpty {},

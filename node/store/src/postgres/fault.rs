@@ -37,7 +37,7 @@ pub enum Fault {
 impl Fault {
     /// The name by which a message selects its sentence.
     #[must_use]
-    pub fn word(&self) -> &'static str {
+    pub fn kind(&self) -> &'static str {
         match self {
             Self::Lost => "lost",
             Self::Silent => "silent",

@@ -8,7 +8,7 @@ use std::{collections::VecDeque, ops::Range};
 
 use allod_protocol::step::store::Row;
 
-use super::key_range::end_of;
+use super::key_range::prefix_end;
 
 /// The fetches that are kept, which is more than one step makes, and the bytes of all but the
 /// newest.
@@ -36,7 +36,10 @@ pub(super) struct Ranges {
 impl Ranges {
     /// The ranges that cover these prefixes. Neighbours share one in the tables for which
     /// `may_join` returns true.
-    pub(super) fn of(mut prefixes: Vec<Vec<u8>>, mut may_join: impl FnMut(u8) -> bool) -> Self {
+    pub(super) fn covering(
+        mut prefixes: Vec<Vec<u8>>,
+        mut may_join: impl FnMut(u8) -> bool,
+    ) -> Self {
         prefixes.sort_unstable();
         prefixes.dedup_by(|longer, start| longer.starts_with(start));
         let mut ranges = Self::default();
@@ -57,7 +60,7 @@ impl Ranges {
 
     fn add(&mut self, first: &[u8], last: &[u8], limit: usize) {
         self.starts.push(first.to_vec());
-        self.ends.push(end_of(last));
+        self.ends.push(prefix_end(last));
         self.limits.push(limit);
     }
 }
@@ -122,7 +125,7 @@ impl Fetch {
         let starts: Vec<_> = ranges
             .starts
             .iter()
-            .map(|start| fetch.keep(start))
+            .map(|start| fetch.append(start))
             .collect();
         let mut found = found.into_iter().peekable();
         for ((start, end), limit) in starts.into_iter().zip(&ranges.ends).zip(&ranges.limits) {
@@ -135,14 +138,14 @@ impl Fetch {
                     && first_unknown.is_none()
                     && fetch.rows.len() - first < *limit
                 {
-                    let row = (fetch.keep(key), fetch.keep(value));
+                    let row = (fetch.append(key), fetch.append(value));
                     fetch.rows.push(row);
                 } else {
                     first_unknown = first_unknown.or(Some(key));
                 }
             }
 
-            let end = fetch.keep(first_unknown.unwrap_or(end));
+            let end = fetch.append(first_unknown.unwrap_or(end));
             fetch.spans.push(Span {
                 start,
                 end,
@@ -153,33 +156,33 @@ impl Fetch {
     }
 
     /// Each range of which it has all rows, with those.
-    pub(super) fn spans(&self) -> impl Iterator<Item = (&[u8], &[u8], Vec<Row>)> {
+    pub(super) fn complete_ranges(&self) -> impl Iterator<Item = (&[u8], &[u8], Vec<Row>)> {
         self.spans
             .iter()
             .map(|span| {
                 (
-                    self.at(&span.start),
-                    self.at(&span.end),
-                    self.copy(&span.rows),
+                    self.slice(&span.start),
+                    self.slice(&span.end),
+                    self.copy_rows(&span.rows),
                 )
             })
             .filter(|(start, end, _)| start < end)
     }
 
     /// Copies bytes to the buffer, and returns where they are.
-    fn keep(&mut self, bytes: &[u8]) -> Range<usize> {
+    fn append(&mut self, bytes: &[u8]) -> Range<usize> {
         self.bytes.extend_from_slice(bytes);
         self.bytes.len() - bytes.len()..self.bytes.len()
     }
 
-    fn at(&self, range: &Range<usize>) -> &[u8] {
+    fn slice(&self, range: &Range<usize>) -> &[u8] {
         &self.bytes[range.clone()]
     }
 
-    fn copy(&self, rows: &Range<usize>) -> Vec<Row> {
+    fn copy_rows(&self, rows: &Range<usize>) -> Vec<Row> {
         self.rows[rows.clone()]
             .iter()
-            .map(|(key, value)| (self.at(key).to_vec(), self.at(value).to_vec()))
+            .map(|(key, value)| (self.slice(key).to_vec(), self.slice(value).to_vec()))
             .collect()
     }
 
@@ -187,17 +190,17 @@ impl Fetch {
     fn span_of(&self, key: &[u8]) -> Option<usize> {
         let index = self
             .spans
-            .partition_point(|span| self.at(&span.start) <= key)
+            .partition_point(|span| self.slice(&span.start) <= key)
             .checked_sub(1)?;
-        (key < self.at(&self.spans[index].end)).then_some(index)
+        (key < self.slice(&self.spans[index].end)).then_some(index)
     }
 }
 
 /// The fetches, newest first.
 #[derive(Default)]
-pub(super) struct Fetched(VecDeque<Fetch>);
+pub(super) struct RecentFetches(VecDeque<Fetch>);
 
-impl Fetched {
+impl RecentFetches {
     pub(super) fn add(&mut self, fetch: Fetch) {
         while self.0.len() >= FETCHES_MAX || self.size_bytes() > OLDER_MAX_BYTES {
             self.0.pop_back();
@@ -210,7 +213,7 @@ impl Fetched {
     }
 
     /// Drops the span around a key that was written.
-    pub(super) fn forget(&mut self, key: &[u8]) {
+    pub(super) fn invalidate(&mut self, key: &[u8]) {
         for fetch in &mut self.0 {
             if let Some(index) = fetch.span_of(key) {
                 fetch.spans[index].end = 0..0;
@@ -221,11 +224,14 @@ impl Fetched {
     /// Up to `limit` rows from `start` to before `end`, if it knows them.
     pub(super) fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
         self.find(start, end, limit)
-            .map(|(fetch, rows)| fetch.copy(&rows))
+            .map(|(fetch, rows)| fetch.copy_rows(&rows))
     }
 
     /// Those of these prefixes whose first few rows it does not know.
-    pub(super) fn unknown<'a>(&self, prefixes: &'a [Vec<u8>]) -> impl Iterator<Item = &'a Vec<u8>> {
+    pub(super) fn missing_prefixes<'a>(
+        &self,
+        prefixes: &'a [Vec<u8>],
+    ) -> impl Iterator<Item = &'a Vec<u8>> {
         // Neighbours share a span, so the previous one is tried first.
         let mut covered: Range<&[u8]> = &[]..&[];
         prefixes.iter().filter(move |prefix| {
@@ -236,11 +242,11 @@ impl Fetched {
                 return true;
             };
 
-            covered = fetch.at(&span.start)..fetch.at(&span.end);
+            covered = fetch.slice(&span.start)..fetch.slice(&span.end);
             let ends_inside_prefix = covered.end.starts_with(prefix);
             ends_inside_prefix
                 && self
-                    .find(prefix, &end_of(prefix), Fetch::ROWS_MAX)
+                    .find(prefix, &prefix_end(prefix), Fetch::ROWS_MAX)
                     .is_none()
         })
     }
@@ -255,12 +261,12 @@ impl Fetched {
     fn find(&self, start: &[u8], end: &[u8], limit: usize) -> Option<(&Fetch, Range<usize>)> {
         let (fetch, span) = self.span_of(start)?;
         let rows = &fetch.rows[span.rows.clone()];
-        let count_before = |bound| rows.partition_point(|(key, _)| fetch.at(key) < bound);
+        let count_before = |bound| rows.partition_point(|(key, _)| fetch.slice(key) < bound);
         let skipped = count_before(start);
         let count = count_before(end).saturating_sub(skipped).min(limit);
 
         let first = span.rows.start + skipped;
-        let is_complete = count == limit || end <= fetch.at(&span.end);
+        let is_complete = count == limit || end <= fetch.slice(&span.end);
         is_complete.then_some((fetch, first..first + count))
     }
 }

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use allod_core::lease::{Ended, LeasedShard};
+use allod_core::lease::{LeasedShard, ShardEnd};
 
-use super::shard::{Pace, Shard};
+use super::shard::{LeaseTiming, Shard};
 
 impl LeasedShard for Shard {
     fn lease_length(&self) -> Duration {
-        Pace::default().lease
+        LeaseTiming::default().lease
     }
 
     fn number(&self) -> u8 {
@@ -31,11 +31,11 @@ impl LeasedShard for Shard {
         self.unconfirmed_for()
     }
 
-    fn ended(&self) -> Option<Ended> {
-        self.ended()
+    fn end_reason(&self) -> Option<ShardEnd> {
+        self.end_reason()
     }
 
-    fn confirm_lease(&self) -> Result<(), Ended> {
+    fn confirm_lease(&self) -> Result<(), ShardEnd> {
         self.confirm_lease()
     }
 

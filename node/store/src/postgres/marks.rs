@@ -17,17 +17,17 @@ use allod_platform::{
 
 /// The file's name in the home.
 pub const MARKS_FILE: &str = "positions";
-const WRITER_AT: usize = 256 * 8;
-const FILE_BYTES: usize = WRITER_AT + 36;
+const WRITER_OFFSET: usize = 256 * 8;
+const FILE_BYTES: usize = WRITER_OFFSET + 36;
 
 /// The marks of a home, by the shard's number. It changes nothing, and needs no lock.
-pub fn marks_of(home: &Path) -> io::Result<Vec<i64>> {
+pub fn read_marks(home: &Path) -> io::Result<Vec<i64>> {
     let mut bytes = Vec::new();
     if let Some(file) = home::if_found(home::open_file(&home.join(MARKS_FILE)))? {
-        file.take(WRITER_AT as u64).read_to_end(&mut bytes)?;
+        file.take(WRITER_OFFSET as u64).read_to_end(&mut bytes)?;
     }
 
-    bytes.resize(WRITER_AT, 0);
+    bytes.resize(WRITER_OFFSET, 0);
     let (marks, _) = bytes.as_chunks();
     Ok(marks.iter().copied().map(i64::from_le_bytes).collect())
 }
@@ -69,15 +69,15 @@ impl Marks {
 
     /// Whether this home last wrote under this id.
     pub(super) fn is_writer(&self, writer: &str) -> bool {
-        self.bytes[WRITER_AT..] == *writer.as_bytes()
+        self.bytes[WRITER_OFFSET..] == *writer.as_bytes()
     }
 
     pub(super) fn set_writer(&mut self, writer: &str) {
-        self.write(WRITER_AT, writer.as_bytes());
+        self.write(WRITER_OFFSET, writer.as_bytes());
     }
 
     /// A handle for syncing, which can take long and needs no lock.
-    pub(super) fn file(&self) -> io::Result<File> {
+    pub(super) fn clone_file(&self) -> io::Result<File> {
         self.file.try_clone()
     }
 

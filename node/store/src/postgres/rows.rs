@@ -10,9 +10,9 @@ use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
 
 use super::{
     cache::Cache,
-    fetched::{Fetch, Fetched, Ranges},
-    key_range::{END, end_of, successor},
-    shard::{Change, Found, Shard},
+    fetched::{Fetch, Ranges, RecentFetches},
+    key_range::{AFTER_ALL_KEYS, prefix_end, successor},
+    shard::{Change, RangeRows, Shard},
 };
 
 /// The most memory that the cache takes.
@@ -21,26 +21,26 @@ const CACHE_MAX_BYTES: usize = 48 * 1024 * 1024;
 /// gigabyte.
 const PAGE_ROWS: usize = 512;
 /// The longest wait for rows that are fetched ahead. A revocation may be waiting too.
-const AHEAD_WITHIN: Duration = Duration::from_millis(250);
+const READ_AHEAD_TIMEOUT: Duration = Duration::from_millis(250);
 /// A prefetch of more prefixes than this is for many people, and its rows stay out of the cache.
 const CACHED_PREFIXES_MAX: usize = 32;
 /// After a table's rows were missing from what came ahead, its prefixes are fetched one by one for
 /// this many rounds.
-const ROUNDS_APART: u8 = 16;
+const UNJOINED_ROUNDS: u8 = 16;
 
 /// The rows of a shard. It must not be used before its [`Shard`] has taken over.
 ///
 /// A read from the cache does not check the lease. The caller does that, with
-/// [`Shard::confirm_lease`], before it lets anything leave. After a fault, [`Shard::ended`] says
-/// why.
+/// [`Shard::confirm_lease`], before it lets anything leave. After a fault, [`Shard::end_reason`]
+/// says why.
 pub struct PostgresStore {
     shard: Arc<Shard>,
     cache: RefCell<Cache>,
-    fetched: RefCell<Fetched>,
+    fetched: RefCell<RecentFetches>,
     /// The rows that are being fetched ahead.
-    ahead: Cell<Option<Receiver<Fetch>>>,
-    /// What is left of [`ROUNDS_APART`], by a table's byte.
-    rounds_apart: RefCell<[u8; 256]>,
+    read_ahead: Cell<Option<Receiver<Fetch>>>,
+    /// What is left of [`UNJOINED_ROUNDS`], by a table's byte.
+    unjoined_rounds: RefCell<[u8; 256]>,
 }
 
 impl PostgresStore {
@@ -58,13 +58,13 @@ impl PostgresStore {
             shard,
             cache: RefCell::new(Cache::new(max_bytes)),
             fetched: RefCell::default(),
-            ahead: Cell::new(None),
-            rounds_apart: RefCell::new([0; 256]),
+            read_ahead: Cell::new(None),
+            unjoined_rounds: RefCell::new([0; 256]),
         }
     }
 
     /// Up to `limit` rows from `start` to before `end`, from memory if possible.
-    fn page(&self, start: &[u8], end: &[u8], limit: usize) -> Result<Vec<Row>, StoreFault> {
+    fn read_cached(&self, start: &[u8], end: &[u8], limit: usize) -> Result<Vec<Row>, StoreFault> {
         self.shard.require_not_ended()?;
         if let Some(rows) = self.fetched.borrow().read(start, end, limit) {
             return Ok(rows);
@@ -75,7 +75,7 @@ impl PostgresStore {
             return Ok(rows);
         }
 
-        let Found {
+        let RangeRows {
             rows,
             before,
             after,
@@ -87,15 +87,17 @@ impl PostgresStore {
             .map(|(last, _)| successor(last))
             .filter(|page_end| **page_end < *end);
         let known_start = before.as_deref().map(successor).unwrap_or_default();
-        let known_end = page_end.or(after).unwrap_or_else(|| END.to_vec());
-        cache.learn(&known_start, &known_end, &rows);
+        let known_end = page_end
+            .or(after)
+            .unwrap_or_else(|| AFTER_ALL_KEYS.to_vec());
+        cache.insert_range(&known_start, &known_end, &rows);
         Ok(rows)
     }
 
     /// Receives what is being fetched ahead, or gives it up.
-    fn receive_ahead(&self) {
-        if let Some(receiver) = self.ahead.take()
-            && let Ok(fetch) = receiver.recv_timeout(AHEAD_WITHIN)
+    fn finish_read_ahead(&self) {
+        if let Some(receiver) = self.read_ahead.take()
+            && let Ok(fetch) = receiver.recv_timeout(READ_AHEAD_TIMEOUT)
         {
             self.fetched.borrow_mut().add(fetch);
         }
@@ -103,7 +105,7 @@ impl PostgresStore {
 
     /// Whether neighbouring prefixes of this table may be read as one range in this round.
     fn take_join_turn(&self, table: u8) -> bool {
-        let remaining = &mut self.rounds_apart.borrow_mut()[usize::from(table)];
+        let remaining = &mut self.unjoined_rounds.borrow_mut()[usize::from(table)];
         let may_join = *remaining == 0;
         *remaining = remaining.saturating_sub(1);
         may_join
@@ -113,7 +115,7 @@ impl PostgresStore {
 impl View for PostgresStore {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
         Ok(self
-            .page(key, &successor(key), 1)?
+            .read_cached(key, &successor(key), 1)?
             .pop()
             .map(|(_, value)| value))
     }
@@ -125,7 +127,7 @@ impl View for PostgresStore {
         limit: usize,
     ) -> Result<Vec<Row>, StoreFault> {
         let mut start = crate::scan_start(prefix, after);
-        let end = end_of(prefix);
+        let end = prefix_end(prefix);
         let mut rows = Vec::new();
         while rows.len() < limit && start < end {
             let page_rows = PAGE_ROWS.min(limit - rows.len());
@@ -133,7 +135,7 @@ impl View for PostgresStore {
             // cache.
             let page = match prefix {
                 [] => self.shard.read(&start, &end, page_rows)?.rows,
-                _ => self.page(&start, &end, page_rows)?,
+                _ => self.read_cached(&start, &end, page_rows)?,
             };
             start = match page.get(page_rows - 1) {
                 Some((last, _)) => successor(last),
@@ -157,7 +159,7 @@ impl View for PostgresStore {
         }
 
         let start = crate::scan_start(prefix, after);
-        Ok(self.shard.count(&start, &end_of(prefix), limit)?)
+        Ok(self.shard.count(&start, &prefix_end(prefix), limit)?)
     }
 
     fn is_remote(&self) -> bool {
@@ -165,17 +167,20 @@ impl View for PostgresStore {
     }
 
     fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
-        self.receive_ahead();
+        self.finish_read_ahead();
         let mut cache = self.cache.borrow_mut();
         let mut fetched = self.fetched.borrow_mut();
-        let is_not_cached =
-            |start: &&Vec<u8>| cache.read(start, &end_of(start), Fetch::ROWS_MAX).is_none();
+        let is_not_cached = |start: &&Vec<u8>| {
+            cache
+                .read(start, &prefix_end(start), Fetch::ROWS_MAX)
+                .is_none()
+        };
         let missing = fetched
-            .unknown(prefixes)
+            .missing_prefixes(prefixes)
             .filter(is_not_cached)
             .cloned()
             .collect();
-        let ranges = Ranges::of(missing, |_| false);
+        let ranges = Ranges::covering(missing, |_| false);
         if ranges.starts.is_empty() {
             return Ok(());
         }
@@ -183,12 +188,12 @@ impl View for PostgresStore {
         let fetch = self.shard.read_ranges(&ranges)?;
         if prefixes.len() > CACHED_PREFIXES_MAX {
             for table in ranges.starts.iter().filter_map(|start| start.first()) {
-                self.rounds_apart.borrow_mut()[usize::from(*table)] = ROUNDS_APART;
+                self.unjoined_rounds.borrow_mut()[usize::from(*table)] = UNJOINED_ROUNDS;
             }
             fetched.add(fetch);
         } else {
-            for (start, end, rows) in fetch.spans() {
-                cache.learn(start, end, &rows);
+            for (start, end, rows) in fetch.complete_ranges() {
+                cache.insert_range(start, end, &rows);
             }
         }
         Ok(())
@@ -196,20 +201,21 @@ impl View for PostgresStore {
 
     fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
         if !prefixes.is_empty() {
-            let ranges = Ranges::of(prefixes, |table| self.take_join_turn(table));
-            self.ahead.set(Some(self.shard.read_ranges_ahead(ranges)));
+            let ranges = Ranges::covering(prefixes, |table| self.take_join_turn(table));
+            self.read_ahead
+                .set(Some(self.shard.read_ranges_ahead(ranges)));
         }
     }
 }
 
 impl Store for PostgresStore {
     fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault> {
-        crate::refuse_reserved(batch);
+        crate::assert_no_reserved_keys(batch);
         // Rows that arrived afterwards would be stale.
-        self.receive_ahead();
-        self.shard.commit(&Change::of(batch))?;
+        self.finish_read_ahead();
+        self.shard.commit(&Change::from_batch(batch))?;
         for (key, value) in batch.writes() {
-            self.fetched.get_mut().forget(key);
+            self.fetched.get_mut().invalidate(key);
             self.cache.get_mut().write(key, value);
         }
         Ok(())
@@ -218,7 +224,12 @@ impl Store for PostgresStore {
     /// Reads every row from the database, which checks its pages if it has data checksums.
     fn check(&self) -> Result<(), StoreFault> {
         let mut start = Vec::new();
-        while let Some((last, _)) = self.shard.read(&start, &END, PAGE_ROWS)?.rows.last() {
+        while let Some((last, _)) = self
+            .shard
+            .read(&start, &AFTER_ALL_KEYS, PAGE_ROWS)?
+            .rows
+            .last()
+        {
             start = successor(last);
         }
         Ok(())

@@ -22,7 +22,7 @@ pub(super) const TABLES: &str = "
         value bytea NOT NULL)";
 
 /// Whether the schema exists, and whether its tables do.
-pub(super) const PARTS: &str = "
+pub(super) const EXISTING_PARTS: &str = "
     SELECT EXISTS (SELECT FROM pg_namespace WHERE nspname = 'allod_store'),
         to_regclass('allod_store.format') IS NOT NULL";
 pub(super) const VERSIONS: &str = "SELECT version FROM allod_store.format";
@@ -110,13 +110,13 @@ pub(super) const COUNT_RANGE: &str = "
 
 /// Stops a shard that is behind the position `$2`, for every node. It may be sent again. A shard
 /// that is being filled stays so, since a restore would make a part of its rows ready.
-pub(super) const WENT_BACK: &str = "
+pub(super) const MARK_WENT_BACK: &str = "
     UPDATE allod_store.shard SET state = 'went_back', writer = NULL
     WHERE shard = $1 AND position < $2 AND state <> 'filling'";
 
 pub(super) const SIZE: &str = "SELECT pg_total_relation_size('allod_store.sealed')";
 
-pub(super) const COMPANY: &str = "
+pub(super) const READ_COMPANY: &str = "
     SELECT name, version, value FROM allod_store.company
     WHERE (name, version) NOT IN (SELECT * FROM unnest($1::text[], $2::bigint[])) \
         ORDER BY name LIMIT $3";

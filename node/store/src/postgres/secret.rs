@@ -15,7 +15,7 @@ impl Secret {
     /// Derives it from a file's content. Line ends at its end do not count, since editors add and
     /// drop them. `None` if it is too short.
     #[must_use]
-    pub fn of(content: &[u8]) -> Option<Self> {
+    pub fn from_file_content(content: &[u8]) -> Option<Self> {
         let length = content
             .iter()
             .rposition(|byte| !b"\r\n".contains(byte))

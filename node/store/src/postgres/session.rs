@@ -10,12 +10,12 @@ use tokio::{
 };
 use tokio_postgres::{Row, Statement, config::TargetSessionAttrs, types::ToSql};
 
-use super::{connection::Connection, fault::Fault, target::Target};
+use super::{connection::Connection, fault::Fault, target::DatabaseTarget};
 
 /// The time after which a database counts as hung. It doubles while that repeats, so that a slow
 /// statement gets done.
-const ANSWER_WITHIN: Duration = Duration::from_secs(8);
-const ANSWER_WITHIN_MAX: Duration = Duration::from_secs(256);
+const STATEMENT_TIMEOUT: Duration = Duration::from_secs(8);
+const STATEMENT_TIMEOUT_MAX: Duration = Duration::from_secs(256);
 
 /// A commit must be durable, and its warning must be sent. Commits that are sent again must not
 /// pile up behind one that waits for a replica. Before the tables have statistics, the planner
@@ -35,20 +35,20 @@ pub(super) type Parameters<'a> = &'a [&'a (dyn ToSql + Sync)];
 
 /// A connection that is made again after each fault.
 pub(super) struct Session {
-    target: Target,
-    open: Option<Open>,
-    answer_within: Duration,
+    target: DatabaseTarget,
+    connected: Option<Connected>,
+    timeout: Duration,
     /// `None` before the first statement.
     runtime: Option<Runtime>,
 }
 
-struct Open {
+struct Connected {
     connection: Connection,
     prepared: HashMap<&'static str, Statement>,
 }
 
-impl Open {
-    async fn connect(target: &Target) -> Result<Self, Fault> {
+impl Connected {
+    async fn connect(target: &DatabaseTarget) -> Result<Self, Fault> {
         Ok(Self {
             connection: Connection::open(target).await?,
             prepared: HashMap::new(),
@@ -70,7 +70,7 @@ impl Open {
 }
 
 impl Session {
-    pub(super) fn new(target: &Target) -> Self {
+    pub(super) fn new(target: &DatabaseTarget) -> Self {
         let mut target = target.clone();
         // A replica's rows may be stale, also where the URL names a single host.
         target
@@ -78,8 +78,8 @@ impl Session {
             .target_session_attrs(TargetSessionAttrs::ReadWrite);
         Self {
             target,
-            open: None,
-            answer_within: ANSWER_WITHIN,
+            connected: None,
+            timeout: STATEMENT_TIMEOUT,
             runtime: None,
         }
     }
@@ -100,14 +100,14 @@ impl Session {
 
     /// Makes the next statement look for the leader again.
     pub(super) fn close(&mut self) {
-        self.open = None;
+        self.connected = None;
     }
 
     /// Connects if necessary, and blocks until `work` is done. After a fault the connection is
     /// closed.
     fn run<T>(
         &mut self,
-        work: impl AsyncFnOnce(&mut Open) -> Result<T, Fault>,
+        work: impl AsyncFnOnce(&mut Connected) -> Result<T, Fault>,
     ) -> Result<T, Fault> {
         let runtime = match &mut self.runtime {
             Some(runtime) => runtime,
@@ -118,10 +118,10 @@ impl Session {
         };
 
         let outcome = runtime.block_on(async {
-            let is_new = self.open.is_none();
-            let mut open = match self.open.take() {
+            let is_new = self.connected.is_none();
+            let mut open = match self.connected.take() {
                 Some(open) => open,
-                None => Open::connect(&self.target).await?,
+                None => Connected::connect(&self.target).await?,
             };
 
             let answering = async {
@@ -130,15 +130,15 @@ impl Session {
                 }
                 work(&mut open).await
             };
-            let Ok(answer) = timeout(self.answer_within, answering).await else {
-                self.answer_within = (self.answer_within * 2).min(ANSWER_WITHIN_MAX);
+            let Ok(answer) = timeout(self.timeout, answering).await else {
+                self.timeout = (self.timeout * 2).min(STATEMENT_TIMEOUT_MAX);
                 return Err(Fault::Silent);
             };
             let answer = answer?;
 
-            open.connection.warnings.confirm_none()?;
-            self.open = Some(open);
-            self.answer_within = ANSWER_WITHIN;
+            open.connection.warnings.require_none()?;
+            self.connected = Some(open);
+            self.timeout = STATEMENT_TIMEOUT;
             Ok(answer)
         });
 
@@ -152,7 +152,7 @@ impl Session {
 
 impl Drop for Session {
     fn drop(&mut self) {
-        self.open = None;
+        self.connected = None;
         // Its last owner may be asynchronous code, which must not wait for a runtime.
         if let Some(runtime) = self.runtime.take() {
             runtime.shutdown_background();

@@ -19,14 +19,14 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_core::lease::Ended;
+use allod_core::lease::ShardEnd;
 use allod_crypto::Zeroizing;
 
-pub use self::company::{CURRENT_FOR, Look};
+pub use self::company::{CURRENT_FOR, CompanyPoll};
 use self::writing::Writer;
-pub(super) use self::writing::{Change, Found};
+pub(super) use self::writing::{Change, RangeRows};
 use super::{
-    database::{Database, DatabaseError, Notice, ShardRow, State},
+    database::{Database, DatabaseError, ShardNotice, ShardRow, ShardState},
     dual_instant::DualInstant,
     marks::Marks,
     schema,
@@ -38,7 +38,7 @@ const IN_DOUBT_MAX: i64 = 2;
 
 /// The times of the lease. All nodes of a company must have the same.
 #[derive(Clone, Copy, Debug)]
-pub struct Pace {
+pub struct LeaseTiming {
     /// How often the writer commits, if only an empty batch.
     pub heartbeat: Duration,
     /// How long the writer serves from the beginning of a confirmed commit.
@@ -47,7 +47,7 @@ pub struct Pace {
     pub takeover: Duration,
 }
 
-impl Default for Pace {
+impl Default for LeaseTiming {
     fn default() -> Self {
         Self {
             heartbeat: Duration::from_secs(1),
@@ -58,14 +58,14 @@ impl Default for Pace {
 }
 
 /// What a node that does not write has observed of its shard.
-pub enum Watched {
+pub enum WatchOutcome {
     /// It writes from now on. These are the bytes of the vault.
     TakenOver(Zeroizing<Vec<u8>>),
     /// Another node has committed since the last poll.
     Written,
     /// The position stands still, but not yet for long enough.
-    Still,
-    /// The shard is [`State::Filling`].
+    Idle,
+    /// The shard is [`ShardState::Filling`].
     Filling,
     /// The database did not answer, or has no such shard.
     Unknown(DatabaseError),
@@ -81,7 +81,7 @@ pub struct Member {
 
 /// How many statements a writer has sent.
 #[derive(Default)]
-pub struct Calls {
+pub struct StatementCounts {
     /// Reads that the cache could not answer.
     pub reads: AtomicU64,
     /// Confirmed commits, with the empty ones.
@@ -94,33 +94,33 @@ pub struct Calls {
 pub struct Shard {
     database: Arc<Database>,
     number: u8,
-    pace: Pace,
+    pace: LeaseTiming,
     /// Held for the whole of a statement, and while the database is away.
     writer: Mutex<Writer>,
     /// A connection of its own, so that polling the shards and reading ahead never delay a commit.
-    looking: Mutex<Session>,
+    poll_session: Mutex<Session>,
     /// Never held during a statement.
-    known: Mutex<Known>,
+    status: Mutex<Status>,
     is_given_up: AtomicBool,
-    calls: Calls,
+    statement_counts: StatementCounts,
 }
 
 /// What this node knows about its shard and the others.
-struct Known {
+struct Status {
     marks: Marks,
     /// When the last confirmed commit began.
-    renewed: Option<DualInstant>,
-    ended: Option<Ended>,
+    renewed_at: Option<DualInstant>,
+    ended: Option<ShardEnd>,
     /// Each shard, and since when its position was read without a change or a fault.
     members: Vec<(ShardRow, Instant)>,
-    notice: Notice,
+    notice: ShardNotice,
     is_notice_sent: bool,
-    last_look: Option<Look>,
+    last_poll: Option<CompanyPoll>,
     /// The last poll whose shared rows this writer has adopted.
-    adopted: Option<Look>,
+    adopted: Option<CompanyPoll>,
 }
 
-impl Known {
+impl Status {
     fn member(&self, shard: u8) -> Option<(ShardRow, Instant)> {
         self.members
             .iter()
@@ -136,46 +136,46 @@ impl Shard {
         database: Arc<Database>,
         number: u8,
         home: &Path,
-        pace: Pace,
+        pace: LeaseTiming,
     ) -> io::Result<Arc<Self>> {
         let marks = Marks::open(home)?;
-        let marks_file = marks.file()?;
-        let known = Known {
+        let marks_file = marks.clone_file()?;
+        let known = Status {
             marks,
-            renewed: None,
+            renewed_at: None,
             ended: None,
             members: Vec::new(),
-            notice: Notice::default(),
+            notice: ShardNotice::default(),
             is_notice_sent: false,
-            last_look: None,
+            last_poll: None,
             adopted: None,
         };
 
         let shard = Arc::new(Self {
             writer: Mutex::new(Writer::new(&database.target)),
-            looking: Mutex::new(Session::new(&database.target)),
-            known: Mutex::new(known),
+            poll_session: Mutex::new(Session::new(&database.target)),
+            status: Mutex::new(known),
             is_given_up: AtomicBool::new(false),
-            calls: Calls::default(),
+            statement_counts: StatementCounts::default(),
             database,
             number,
             pace,
         });
 
-        every(
+        spawn_periodic(
             "heartbeat",
             Arc::downgrade(&shard),
             pace.heartbeat / 4,
-            Self::beat,
+            Self::send_heartbeat,
         )?;
 
         let poll_and_sync = move |shard: &Self| {
             if shard.is_writer() {
-                let _ = shard.look();
+                let _ = shard.poll_shards();
             }
             let _ = marks_file.sync_data();
         };
-        every(
+        spawn_periodic(
             "shards",
             Arc::downgrade(&shard),
             pace.heartbeat,
@@ -188,38 +188,40 @@ impl Shard {
     ///
     /// A writer that stopped in order, or that was an earlier process of this home, is not waited
     /// for.
-    pub fn watch(&self) -> Result<Watched, Ended> {
+    pub fn try_take_over(&self) -> Result<WatchOutcome, ShardEnd> {
         let previous_position = self
-            .known()
+            .status()
             .member(self.number)
             .map(|(row, _)| row.position);
-        let (row, unchanged_since) = match self.look_at_own() {
+        let (row, unchanged_since) = match self.poll_own_shard() {
             Ok(Some(own)) => own,
             Ok(None) => {
-                let has_existed = self.known().marks.position(self.number) > 0;
+                let has_existed = self.status().marks.position(self.number) > 0;
                 if has_existed {
-                    return Err(self.end(Ended::WentBack));
+                    return Err(self.end(ShardEnd::WentBack));
                 }
-                return Ok(Watched::Unknown(DatabaseError::NoShard));
+                return Ok(WatchOutcome::Unknown(DatabaseError::NoShard));
             }
-            Err(error) => return Ok(Watched::Unknown(error)),
+            Err(error) => return Ok(WatchOutcome::Unknown(error)),
         };
 
         match row.state {
-            State::WentBack | State::Restoring => return Err(self.end(Ended::WentBack)),
-            State::Filling => return Ok(Watched::Filling),
-            State::Ready => {}
+            ShardState::WentBack | ShardState::Restoring => {
+                return Err(self.end(ShardEnd::WentBack));
+            }
+            ShardState::Filling => return Ok(WatchOutcome::Filling),
+            ShardState::Ready => {}
         }
 
         if !self.has_foreign_writer(&row) || unchanged_since.elapsed() >= self.pace.takeover {
             // The takeover misses if a commit got in between, which may be the last one of this
             // home's killed process. The next poll shows that.
-            let vault = self.take_over(&row, row.position + 1, State::Ready)?;
-            Ok(vault.map_or(Watched::Still, Watched::TakenOver))
+            let vault = self.take_over(&row, row.position + 1, ShardState::Ready)?;
+            Ok(vault.map_or(WatchOutcome::Idle, WatchOutcome::TakenOver))
         } else if previous_position.is_some_and(|previous| previous != row.position) {
-            Ok(Watched::Written)
+            Ok(WatchOutcome::Written)
         } else {
-            Ok(Watched::Still)
+            Ok(WatchOutcome::Idle)
         }
     }
 
@@ -230,23 +232,23 @@ impl Shard {
         };
 
         // A copy of a running home has the same id, and falls behind within seconds.
-        let marks = &self.known().marks;
+        let marks = &self.status().marks;
         let is_own = marks.is_writer(writer) && row.position <= marks.position(self.number) + 1;
         !is_own
     }
 
     /// Reads all shards, and stops each one that is behind what this home has seen of it.
-    pub fn look(&self) -> Result<(), DatabaseError> {
-        self.look_at_own().map(drop)
+    pub fn poll_shards(&self) -> Result<(), DatabaseError> {
+        self.poll_own_shard().map(drop)
     }
 
-    /// Like [`Self::look`], and returns our own shard from this very poll. Another thread's poll
-    /// may fail next, and leave no members.
-    fn look_at_own(&self) -> Result<Option<(ShardRow, Instant)>, DatabaseError> {
-        let mut session = lock(&self.looking);
+    /// Like [`Self::poll_shards`], and returns our own shard from this very poll. Another thread's
+    /// poll may fail next, and leave no members.
+    fn poll_own_shard(&self) -> Result<Option<(ShardRow, Instant)>, DatabaseError> {
+        let mut session = lock(&self.poll_session);
         // The marks are taken first, since a commit may raise one while the rows are on their way.
         let marks: Vec<i64> = {
-            let known = self.known();
+            let known = self.status();
             (0..=u8::MAX)
                 .map(|shard| known.marks.position(shard))
                 .collect()
@@ -254,13 +256,13 @@ impl Shard {
         let began = DualInstant::now();
         let rows = self.load_and_stop_rewound(&mut session, &marks);
 
-        let mut known = self.known();
+        let mut known = self.status();
         let now = Instant::now();
         // After a fault no members remain. The writers could not commit either, and get their time
         // again once the database is back.
         let previous = std::mem::take(&mut known.members);
         for row in rows? {
-            known.last_look = Some(Look {
+            known.last_poll = Some(CompanyPoll {
                 version: row.company_version,
                 began,
             });
@@ -275,27 +277,27 @@ impl Shard {
         Ok(known.member(self.number))
     }
 
-    /// Loads all shards, after making each one that is behind its mark [`State::WentBack`].
+    /// Loads all shards, after making each one that is behind its mark [`ShardState::WentBack`].
     fn load_and_stop_rewound(
         &self,
         session: &mut Session,
         marks: &[i64],
     ) -> Result<Vec<ShardRow>, DatabaseError> {
-        let rows = self.database.shards_through(session)?;
+        let rows = self.database.load_shards_with(session)?;
 
         let mut has_stopped_any = false;
         for row in &rows {
             let mark = marks[usize::from(row.shard)];
-            if row.position < mark && row.state != State::WentBack {
+            if row.position < mark && row.state != ShardState::WentBack {
                 // A former leader that is cut off can't confirm this, so its stale rows raise no
                 // alarm.
-                session.query(schema::WENT_BACK, &[&i32::from(row.shard), &mark])?;
+                session.query(schema::MARK_WENT_BACK, &[&i32::from(row.shard), &mark])?;
                 has_stopped_any = true;
             }
         }
 
         if has_stopped_any {
-            self.database.shards_through(session)
+            self.database.load_shards_with(session)
         } else {
             Ok(rows)
         }
@@ -306,7 +308,7 @@ impl Shard {
     #[must_use]
     pub fn members(&self) -> Vec<Member> {
         let member = |(row, since): &(ShardRow, Instant)| {
-            let is_up = row.state == State::Ready
+            let is_up = row.state == ShardState::Ready
                 && row.writer.is_some()
                 && since.elapsed() < self.pace.lease;
             Member {
@@ -314,12 +316,12 @@ impl Shard {
                 is_up,
             }
         };
-        self.known().members.iter().map(member).collect()
+        self.status().members.iter().map(member).collect()
     }
 
     /// Changes what this node announces to the others with its next commit. It does not wait.
-    pub fn tell(&self, change: impl FnOnce(&mut Notice)) {
-        let mut known = self.known();
+    pub fn update_notice(&self, change: impl FnOnce(&mut ShardNotice)) {
+        let mut known = self.status();
         let before = known.notice.clone();
         change(&mut known.notice);
         known.is_notice_sent &= before == known.notice;
@@ -336,11 +338,11 @@ impl Shard {
     /// does not wait.
     #[must_use]
     pub fn unconfirmed_for(&self) -> Option<Duration> {
-        let known = self.known();
+        let known = self.status();
         if known.ended.is_some() {
             return None;
         }
-        Some(known.renewed?.elapsed())
+        Some(known.renewed_at?.elapsed())
     }
 
     /// Whether this node has taken over, and has not learned of its end. It does not wait.
@@ -351,8 +353,8 @@ impl Shard {
 
     /// Why this node is done with the shard, if it is. It does not wait.
     #[must_use]
-    pub fn ended(&self) -> Option<Ended> {
-        self.known().ended.clone()
+    pub fn end_reason(&self) -> Option<ShardEnd> {
+        self.status().ended.clone()
     }
 
     /// Makes calls fail instead of waiting for the database, so that the node can stop. It does not
@@ -375,24 +377,24 @@ impl Shard {
 
     /// The counts for metrics.
     #[must_use]
-    pub fn calls(&self) -> &Calls {
-        &self.calls
+    pub fn statement_counts(&self) -> &StatementCounts {
+        &self.statement_counts
     }
 
     /// Ends this node's use of the shard, and returns the reason. The first reason stays.
-    fn end(&self, ended: Ended) -> Ended {
-        self.known().ended.get_or_insert(ended).clone()
+    fn end(&self, ended: ShardEnd) -> ShardEnd {
+        self.status().ended.get_or_insert(ended).clone()
     }
 
-    pub(super) fn require_not_ended(&self) -> Result<(), Ended> {
-        match self.ended() {
+    pub(super) fn require_not_ended(&self) -> Result<(), ShardEnd> {
+        match self.end_reason() {
             Some(ended) => Err(ended),
             None => Ok(()),
         }
     }
 
-    fn known(&self) -> MutexGuard<'_, Known> {
-        lock(&self.known)
+    fn status(&self) -> MutexGuard<'_, Status> {
+        lock(&self.status)
     }
 }
 
@@ -401,7 +403,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 /// Repeats work on a thread of its own, until the shard has ended or is dropped.
-fn every(
+fn spawn_periodic(
     name: &str,
     shard: Weak<Shard>,
     interval: Duration,
@@ -411,7 +413,7 @@ fn every(
         loop {
             thread::sleep(interval);
             match shard.upgrade() {
-                Some(shard) if shard.ended().is_none() => work(&shard),
+                Some(shard) if shard.end_reason().is_none() => work(&shard),
                 _ => return,
             }
         }

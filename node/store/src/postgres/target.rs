@@ -31,18 +31,18 @@ use super::fault::Fault;
 /// Longest URL: enough for many hosts and a token as the password.
 const URL_MAX_BYTES: usize = 8_192;
 /// The time for one host to let us in, unless the URL has `connect_timeout`.
-const CONNECT_WITHIN: Duration = Duration::from_secs(10);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// The same where there are several. A new leader is noticed only after each host that hangs has
 /// had its time.
-const CONNECT_TO_EACH_WITHIN: Duration = Duration::from_secs(5);
+const MULTI_HOST_CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Where Debian's and Red Hat's libpq look for a socket if the URL names no host. On Windows it
 /// calls this computer.
-const NO_HOST: &str = if cfg!(unix) {
+const DEFAULT_HOST: &str = if cfg!(unix) {
     "/var/run/postgresql"
 } else {
     "localhost"
 };
-const PORT: u16 = 5_432;
+const DEFAULT_PORT: u16 = 5_432;
 
 /// Which part of a URL is wrong: `shape`, `options`, `sslmode` or `roots`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,10 +50,10 @@ pub struct BadUrl(pub &'static str);
 
 /// A database, and how to reach it.
 #[derive(Clone)]
-pub struct Target {
+pub struct DatabaseTarget {
     pub(super) config: Config,
     /// The file of `sslrootcert`. Without one the platform's roots count.
-    roots: Option<PathBuf>,
+    root_file: Option<PathBuf>,
     checks_name: bool,
 }
 
@@ -80,9 +80,11 @@ impl SplitUrl {
         let pairs = query.trim_start_matches('?').split('&');
         for pair in pairs.filter(|pair| !pair.is_empty()) {
             let (key, value) = pair.split_once('=').ok_or(BadUrl("options"))?;
-            match decoded(key).as_deref() {
-                Some("sslmode") => ssl_mode = Some(decoded(value).ok_or(BadUrl("sslmode"))?),
-                Some("sslrootcert") => root_file = Some(decoded(value).ok_or(BadUrl("roots"))?),
+            match percent_decode(key).as_deref() {
+                Some("sslmode") => ssl_mode = Some(percent_decode(value).ok_or(BadUrl("sslmode"))?),
+                Some("sslrootcert") => {
+                    root_file = Some(percent_decode(value).ok_or(BadUrl("roots"))?)
+                }
                 _ => others.push(pair),
             }
         }
@@ -98,7 +100,7 @@ impl SplitUrl {
     }
 }
 
-impl Target {
+impl DatabaseTarget {
     /// Parses a URL. A refusal quotes nothing of it, since a password with a stray `@` can end up
     /// in any part.
     pub fn parse(url: &DatabaseUrl) -> Result<Self, BadUrl> {
@@ -114,7 +116,7 @@ impl Target {
             root_file,
         } = SplitUrl::parse(url)?;
         if count_hosts(&config) == 0 {
-            config.host(NO_HOST);
+            config.host(DEFAULT_HOST);
         }
 
         let insists_on_tls =
@@ -146,23 +148,25 @@ impl Target {
         apply_defaults(&mut config);
         Ok(Self {
             config,
-            roots,
+            root_file: roots,
             checks_name,
         })
     }
 
     /// Hosts, ports and the database's name.
     #[must_use]
-    pub fn place(&self) -> String {
+    pub fn location(&self) -> String {
         let config = &self.config;
         let hosts: Vec<String> = match config.get_hostaddrs() {
-            [] => config.get_hosts().iter().map(name).collect(),
+            [] => config.get_hosts().iter().map(host_name).collect(),
             addresses => addresses.iter().map(IpAddr::to_string).collect(),
         };
         let endpoints: Vec<String> = hosts
             .iter()
             .enumerate()
-            .map(|(index, host)| format!("{host}:{}", port_of(config, index).unwrap_or(PORT)))
+            .map(|(index, host)| {
+                format!("{host}:{}", port_of(config, index).unwrap_or(DEFAULT_PORT))
+            })
             .collect();
 
         let database = config
@@ -176,30 +180,33 @@ impl Target {
     /// user or the options.
     #[must_use]
     pub fn is_same(&self, other: &Self) -> bool {
-        self.place() == other.place()
+        self.location() == other.location()
             && self.config.get_user() == other.config.get_user()
             && self.config.get_options() == other.config.get_options()
     }
 
     /// The time for one host to let us in.
-    pub(super) fn connect_within(&self) -> Duration {
-        *self.config.get_connect_timeout().unwrap_or(&CONNECT_WITHIN)
+    pub(super) fn connect_timeout(&self) -> Duration {
+        *self
+            .config
+            .get_connect_timeout()
+            .unwrap_or(&CONNECT_TIMEOUT)
     }
 
     /// The settings for each host, in the URL's order. The client's own timeout ends with TCP's
     /// handshake, so a server that accepts and then hangs would keep it from all later hosts.
-    pub(super) fn hosts(&self) -> Vec<Config> {
+    pub(super) fn host_configs(&self) -> Vec<Config> {
         match count_hosts(&self.config) {
             0 | 1 => vec![self.config.clone()],
             count => (0..count)
-                .map(|index| of_host(&self.config, index))
+                .map(|index| single_host_config(&self.config, index))
                 .collect(),
         }
     }
 
     /// The settings of TLS. The roots are read anew for each connection, so that they can be
     /// renewed.
-    pub(super) fn tls(&self) -> Result<ClientConfig, Fault> {
+    pub(super) fn tls_config(&self) -> Result<ClientConfig, Fault> {
         let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
         let builder = ClientConfig::builder_with_provider(Arc::clone(&provider))
             .with_safe_default_protocol_versions()
@@ -210,7 +217,7 @@ impl Target {
                 .with_no_client_auth());
         }
 
-        let verifier: Arc<dyn ServerCertVerifier> = match &self.roots {
+        let verifier: Arc<dyn ServerCertVerifier> = match &self.root_file {
             None => Arc::new(
                 rustls_platform_verifier::Verifier::new(provider).map_err(|_| Fault::Roots)?,
             ),
@@ -239,7 +246,7 @@ impl Target {
         if self.checks_name {
             Ok(verifier)
         } else {
-            Ok(Arc::new(AnyName(verifier)))
+            Ok(Arc::new(AnyNameVerifier(verifier)))
         }
     }
 }
@@ -248,9 +255,9 @@ fn apply_defaults(config: &mut Config) {
     let has_several_hosts = count_hosts(config) > 1;
     if config.get_connect_timeout().is_none() {
         config.connect_timeout(if has_several_hosts {
-            CONNECT_TO_EACH_WITHIN
+            MULTI_HOST_CONNECT_TIMEOUT
         } else {
-            CONNECT_WITHIN
+            CONNECT_TIMEOUT
         });
     }
     if config.get_application_name().is_none() {
@@ -266,7 +273,7 @@ fn uses_only_sockets(config: &Config) -> bool {
         && config
             .get_hosts()
             .iter()
-            .all(|host| name(host).starts_with('/'))
+            .all(|host| host_name(host).starts_with('/'))
 }
 
 /// The port of the host with this index. A single port holds for all hosts.
@@ -280,10 +287,10 @@ fn count_hosts(config: &Config) -> usize {
 }
 
 /// The settings for one of the hosts. The client can't remove a host, so all else is copied.
-fn of_host(source: &Config, index: usize) -> Config {
+fn single_host_config(source: &Config, index: usize) -> Config {
     let mut config = Config::new();
     if let Some(host) = source.get_hosts().get(index) {
-        config.host(name(host));
+        config.host(host_name(host));
     }
     if let Some(address) = source.get_hostaddrs().get(index) {
         config.hostaddr(*address);
@@ -329,13 +336,13 @@ fn of_host(source: &Config, index: usize) -> Config {
 }
 
 /// Undoes percent-encoding, with the client's own decoder.
-fn decoded(text: &str) -> Option<String> {
+fn percent_decode(text: &str) -> Option<String> {
     let config: Config = format!("postgresql://@?options={text}").parse().ok()?;
     config.get_options().map(str::to_owned)
 }
 
 /// A host's name or address, or the folder of its socket, which begins with a slash.
-fn name(host: &Host) -> String {
+fn host_name(host: &Host) -> String {
     match host {
         Host::Tcp(name) => name.clone(),
         #[cfg(unix)] // The library has this case only there.
@@ -346,7 +353,7 @@ fn name(host: &Host) -> String {
 /// Whether every connection stays on this machine.
 fn is_local(config: &Config) -> bool {
     let is_local_host = |host: &Host| {
-        let name = name(host);
+        let name = host_name(host);
         name.starts_with('/')
             || name == "localhost"
             || name
@@ -361,9 +368,9 @@ fn is_local(config: &Config) -> bool {
 
 /// `verify-ca`: the certificate must come from the URL's own root, and may be for any host.
 #[derive(Debug)]
-struct AnyName(Arc<WebPkiServerVerifier>);
+struct AnyNameVerifier(Arc<WebPkiServerVerifier>);
 
-impl ServerCertVerifier for AnyName {
+impl ServerCertVerifier for AnyNameVerifier {
     fn verify_server_cert(
         &self,
         end_entity: &CertificateDer<'_>,

@@ -11,7 +11,7 @@ use allod_platform::home;
 use allod_protocol::step::store::StoreFault;
 
 use super::{EngineName, IfMissing, ON_DISK, as_child, assert_no_blobs, child, finish, open, put};
-use crate::{rollback::Former, shutdown_mark};
+use crate::{rollback::RollbackCopy, shutdown_mark};
 
 const ACKNOWLEDGEMENTS: &str = "acknowledgements";
 const COMMITS: u32 = 20;
@@ -336,7 +336,7 @@ fn what_was_put_back_after_an_open_that_failed_stays_so_after_a_power_cut() {
         let store = dir.join("store");
         fs::create_dir(&store).unwrap();
         fs::write(store.join("db"), "revoked").unwrap();
-        let former = Former::read(&store).unwrap();
+        let former = RollbackCopy::read(&store).unwrap();
         fs::write(store.join("db"), "granted").unwrap();
         former.restore();
         return;

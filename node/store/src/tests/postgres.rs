@@ -24,17 +24,19 @@ use allod_protocol::sharing::mirror::DatabaseUrl;
 use tempfile::TempDir;
 
 use self::server::{Server, Sql};
-use crate::postgres::{Database, Pace, PostgresStore, Secret, Shard, Target, Watched};
+use crate::postgres::{
+    Database, DatabaseTarget, LeaseTiming, PostgresStore, Secret, Shard, WatchOutcome,
+};
 
 const LONG: Duration = Duration::from_secs(3_600);
 /// It never takes over from a writer.
-const PATIENT: Pace = Pace {
+const PATIENT: LeaseTiming = LeaseTiming {
     heartbeat: LONG,
     lease: LONG,
     takeover: LONG,
 };
 /// It takes over at its first look.
-const EAGER: Pace = Pace {
+const EAGER: LeaseTiming = LeaseTiming {
     takeover: Duration::ZERO,
     ..PATIENT
 };
@@ -80,10 +82,10 @@ impl Site {
 
         let filler = Shard::new(self.database.clone(), number, &self.home(), PATIENT).unwrap();
         filler
-            .seize(self.database.shards().unwrap().last().unwrap())
+            .seize(self.database.load_shards().unwrap().last().unwrap())
             .unwrap()
             .unwrap();
-        filler.declare_ready().unwrap();
+        filler.mark_ready().unwrap();
         filler.release();
     }
 
@@ -99,16 +101,16 @@ impl Site {
     }
 
     /// A process of this home, which watches shard 0.
-    fn node_in(&self, home: &Path, pace: Pace) -> Arc<Shard> {
+    fn node_in(&self, home: &Path, pace: LeaseTiming) -> Arc<Shard> {
         Shard::new(self.database.clone(), 0, home, pace).unwrap()
     }
 
-    fn node(&self, pace: Pace) -> Arc<Shard> {
+    fn node(&self, pace: LeaseTiming) -> Arc<Shard> {
         self.node_in(&self.home(), pace)
     }
 
     /// A new home that reaches the database at another port.
-    fn node_through(&self, port: u16, pace: Pace) -> Arc<Shard> {
+    fn node_through(&self, port: u16, pace: LeaseTiming) -> Arc<Shard> {
         Shard::new(
             Database::open(target(port, &self.name), secret()).unwrap(),
             0,
@@ -136,25 +138,25 @@ impl Site {
     }
 
     fn position(&self) -> i64 {
-        self.database.shards().unwrap()[0].position
+        self.database.load_shards().unwrap()[0].position
     }
 }
 
-fn target(port: u16, name: &str) -> Target {
-    Target::parse(&DatabaseUrl(format!(
+fn target(port: u16, name: &str) -> DatabaseTarget {
+    DatabaseTarget::parse(&DatabaseUrl(format!(
         "postgresql://postgres@127.0.0.1:{port}/{name}"
     )))
     .unwrap()
 }
 
 fn secret() -> Secret {
-    Secret::of(&SECRET).unwrap()
+    Secret::from_file_content(&SECRET).unwrap()
 }
 
 /// Watches until the node writes, and returns its store.
 fn takes_over(shard: &Arc<Shard>) -> PostgresStore {
     until("the takeover", || {
-        matches!(shard.watch().unwrap(), Watched::TakenOver(_))
+        matches!(shard.try_take_over().unwrap(), WatchOutcome::TakenOver(_))
     });
     PostgresStore::new(shard.clone())
 }
@@ -177,7 +179,7 @@ fn a_host_that_accepts_and_then_hangs_keeps_nobody_from_the_next() {
         hanging.local_addr().unwrap().port(),
         site.port
     );
-    let target = Target::parse(&DatabaseUrl(format!(
+    let target = DatabaseTarget::parse(&DatabaseUrl(format!(
         "postgresql://postgres@{hosts}/{}",
         site.name
     )))
@@ -185,7 +187,7 @@ fn a_host_that_accepts_and_then_hangs_keeps_nobody_from_the_next() {
     assert_eq!(
         Database::open(target, secret())
             .unwrap()
-            .shards()
+            .load_shards()
             .unwrap()
             .len(),
         1
@@ -220,10 +222,11 @@ fn a_connection_tells_when_its_host_lets_nobody_else_in() {
         .build()
         .unwrap()
         .block_on(async {
-            let connection = crate::postgres::Connection::open(&Target::parse(&url).unwrap())
-                .await
-                .unwrap();
-            tokio::time::timeout(Duration::from_secs(120), connection.hung())
+            let connection =
+                crate::postgres::Connection::open(&DatabaseTarget::parse(&url).unwrap())
+                    .await
+                    .unwrap();
+            tokio::time::timeout(Duration::from_secs(120), connection.wait_until_hung())
                 .await
                 .unwrap();
         });

@@ -9,14 +9,14 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_protocol::step::store::{Batch, Counted, Store, StoreFault};
+use allod_protocol::step::store::{Batch, CheckProgress, Store, StoreFault};
 
 use super::{
     EngineName, IfMissing, ON_DISK,
     damage::{Damage, copy},
-    ended_cleanly, open, put,
+    open, put, was_closed_cleanly,
 };
-use crate::rollback::KEPT_MAX_BYTES;
+use crate::rollback::COPY_MAX_BYTES;
 
 /// The number of commits after the last open. They stand for revocations, which must not be lost.
 const LATE: u8 = 40;
@@ -93,7 +93,7 @@ fn what_a_kill_leaves_is_whole() {
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
         let (killed, _live) = killed(engine, dir.path(), 500);
-        assert!(!ended_cleanly(&killed));
+        assert!(!was_closed_cleanly(&killed));
         assert_eq!(loss(engine, &killed), None);
     }
 }
@@ -135,7 +135,7 @@ fn snapshot_of(dir: &Path) -> PathBuf {
 fn enlarge(dir: &Path) {
     fs::File::create(dir.join("ballast"))
         .unwrap()
-        .set_len(KEPT_MAX_BYTES)
+        .set_len(COPY_MAX_BYTES)
         .unwrap();
 }
 
@@ -366,7 +366,7 @@ fn a_large_store_is_counted_while_it_is_in_use() {
     let (killed, _live) = killed(EngineName::Sled, dir.path(), 100_000);
     let mut store = open(EngineName::Sled, &killed, IfMissing::Fail).unwrap();
     let mut pieces = 0;
-    while store.count_on().unwrap() == Counted::SoFar {
+    while store.continue_check().unwrap() == CheckProgress::Unfinished {
         // Change, add and remove rows on both sides of the verification's position.
         let number: u32 = pieces * 997 % 100_000;
         let mut batch = put(&number.to_be_bytes(), &vec![9; pieces as usize * 50]);
@@ -378,11 +378,11 @@ fn a_large_store_is_counted_while_it_is_in_use() {
         pieces += 1;
     }
     assert!(pieces > 50, "{pieces} pieces");
-    assert_eq!(store.count_on(), Ok(Counted::All));
+    assert_eq!(store.continue_check(), Ok(CheckProgress::Finished));
 
     store.check().unwrap();
     drop(store);
-    assert!(ended_cleanly(&killed));
+    assert!(was_closed_cleanly(&killed));
 }
 
 #[test]
@@ -390,9 +390,9 @@ fn a_large_store_that_was_not_counted_to_its_end_is_counted_again() {
     let dir = tempfile::tempdir().unwrap();
     let (killed, _live) = killed(EngineName::Sled, dir.path(), 100_000);
     let mut store = open(EngineName::Sled, &killed, IfMissing::Fail).unwrap();
-    assert_eq!(store.count_on(), Ok(Counted::SoFar));
+    assert_eq!(store.continue_check(), Ok(CheckProgress::Unfinished));
     drop(store);
-    assert!(!ended_cleanly(&killed));
+    assert!(!was_closed_cleanly(&killed));
 }
 
 #[test]

@@ -283,7 +283,7 @@ pub fn usage_rows() -> Vec<Row> {
             "usage",
             format!(
                 "\"nothing\" isn’t an event. The events are: {}.",
-                allod_messages::events().join(", ")
+                allod_messages::event_names().join(", ")
             )
             .leak(),
             "--until with one of these",
@@ -716,7 +716,7 @@ pub fn refused_rows() -> Vec<Row> {
             Refused(
                 "GET",
                 get,
-                engine(Refusal::TakenBack {
+                engine(Refusal::GrantRevoked {
                     peer: ana(),
                     path: path(),
                     at: at(MORNING),

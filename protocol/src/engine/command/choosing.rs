@@ -1,28 +1,28 @@
 //! The commands by which a person chooses an offer, and by which its seller connects with them.
 
 use crate::{
-    engine::{Live, boxes},
+    engine::{EngineState, mailboxes},
     exchanges::{
         offers,
-        wishes::{self, Means},
+        wishes::{self, DealContext},
     },
     model::{
         id::{GrantId, InvitationId},
         market::MarketUrl,
     },
-    peer::{pairing::invitation::Awaited, relationship::Relationship},
-    sharing::grant::Terms,
+    peer::{pairing::invitation::AwaitedSeller, relationship::Relationship},
+    sharing::grant::GrantTerms,
     step::{
-        command::{ChoiceIs, ChooseOffer, Command, Ticket},
+        command::{ChoiceStatus, ChooseOffer, Command, Ticket},
         tx::{StepError, StepResult, Tx},
     },
 };
 
-impl Means for Live {
+impl DealContext for EngineState {
     fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,
-        awaited: Awaited,
+        awaited: AwaitedSeller,
         at: &[MarketUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)> {
         self.pairings.invite_seller(tx, awaited, at)
@@ -32,16 +32,16 @@ impl Means for Live {
         &mut self,
         tx: &mut Tx<'_>,
         peer: &Relationship,
-        terms: Terms,
+        terms: GrantTerms,
     ) -> StepResult<GrantId> {
         let (grant, _) = self.lend(tx, peer, terms)?;
-        Ok(grant.shown)
+        Ok(grant.shown_id)
     }
 }
 
-impl Live {
+impl EngineState {
     /// Chooses an offer for a wish. The reply waits for the seller, if it is a peer already.
-    pub(super) fn choose(
+    pub(super) fn choose_offer(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
@@ -51,17 +51,21 @@ impl Live {
         let mut deliveries = Vec::new();
         if let Some(id) = seller {
             let peer = Relationship::load(tx, id)?;
-            deliveries.push(self.telling_newest(tx, &peer)?);
+            deliveries.push(self.newest_entry_delivery(tx, &peer)?);
         }
-        self.waits
-            .tell(tx, ticket, ChooseOffer::output(is_lent), deliveries);
+        self.replies
+            .reply_when_delivered(tx, ticket, ChooseOffer::box_output(is_lent), deliveries);
         Ok(())
     }
 
     /// Handles a person's choice of one of our offers, and dials them to pair.
-    pub(super) fn take_choice(&mut self, tx: &mut Tx<'_>, post: &[u8]) -> StepResult<ChoiceIs> {
+    pub(super) fn receive_choice(
+        &mut self,
+        tx: &mut Tx<'_>,
+        post: &[u8],
+    ) -> StepResult<ChoiceStatus> {
         let Some(invitation) = offers::open_choice(tx, post)? else {
-            return Ok(ChoiceIs::Refused);
+            return Ok(ChoiceStatus::Refused);
         };
 
         let (id, scanned) = match self.pairings.accept_choice(tx, &invitation)? {
@@ -69,32 +73,32 @@ impl Live {
             Err(verdict) => return Ok(verdict),
         };
 
-        let outbound_id = self.outbound_id();
-        self.pairings.on_outbound(outbound_id, id);
-        boxes::dial_chooser(tx, outbound_id, &scanned)?;
-        Ok(ChoiceIs::Waiting)
+        let outbound_id = self.new_outbound_id();
+        self.pairings.register_outbound(outbound_id, id);
+        mailboxes::dial_chooser(tx, outbound_id, &scanned)?;
+        Ok(ChoiceStatus::Waiting)
     }
 
     /// Opens a session with a person who chose our offer, in which they confirm the pairing. Nobody
     /// on our side compares words.
-    pub(in crate::engine) fn greet_chooser(
+    pub(in crate::engine) fn send_hello_to_chooser(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
     ) -> StepResult<()> {
-        if let Some((peer, link)) = self.pairings.chooser(id) {
-            self.hello(tx, &Relationship::load(tx, peer)?, link)?;
+        if let Some((peer, link)) = self.pairings.choosing_customer(id) {
+            self.send_hello(tx, &Relationship::load(tx, peer)?, link)?;
         }
         Ok(())
     }
 
     /// Cancels the invitation of a choice, and a pairing that it began and that is not finished.
-    pub(in crate::engine) fn uninvite(
+    pub(in crate::engine) fn cancel_choice_invitation(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
     ) -> StepResult<()> {
-        match self.pairings.differs(tx, id) {
+        match self.pairings.decline(tx, id) {
             Ok(Some((link, request))) if self.links.contains(&link) => {
                 self.decline_pairing(tx, link, &request)
             }

@@ -11,12 +11,12 @@ use std::collections::BTreeSet;
 
 use crate::{
     engine::{
-        Live,
-        waits::{Posting, Telling},
+        EngineState,
+        pending_replies::{PendingDelivery, PostStage},
     },
     exchanges::rekey,
     model::{
-        audit::Deed,
+        audit::AuditAction,
         id::{GrantId, RelationshipId},
         limits::SELECTORS_MAX,
         path::{FieldName, FieldPath, Kind, RecordPath, Selector},
@@ -24,21 +24,22 @@ use crate::{
         refusal::Refusal,
     },
     operations::{
-        checks::{self, CHECK},
-        restore::{self, giving::Turn},
+        checks::{self, CHECK_KIND},
+        restore::{self, giving::ResumeStatus},
     },
     peer::{
-        about, case::Case, incarnation::Incarnation, petname::EVERYBODY, relationship::Relationship,
+        case::Case, incarnation::Incarnation, petname::EVERYBODY, relationship::Relationship,
+        subject,
     },
     record,
     sharing::{
         audit,
         delivery::Followers,
-        grant::{Grant, Terms, covers},
-        lending::give,
+        grant::{Grant, GrantTerms, covers},
+        lending::create_grant,
     },
     step::{
-        command::{Direction, Mode, PeerState, SetItem, WatchEvent, Whose, Written},
+        command::{Direction, Mode, PeerState, RecordSubject, SetItem, WatchEvent, WrittenField},
         tx::{StepError, StepResult, Tx},
     },
 };
@@ -52,7 +53,7 @@ enum GiftScope {
     Column,
 }
 
-impl Live {
+impl EngineState {
     /// Writes a record about a customer, or about everybody, and gives it. Returns the deliveries
     /// to wait for. There are none if nothing changed.
     pub(super) fn give_record(
@@ -61,13 +62,13 @@ impl Live {
         peer: &str,
         items: &[SetItem],
         purpose: Purpose,
-    ) -> StepResult<Vec<Telling>> {
-        if !about::is_companys(tx)? {
+    ) -> StepResult<Vec<PendingDelivery>> {
+        if !subject::is_company(tx)? {
             return Err(Refusal::OnlyCompaniesGive {}.into());
         }
 
         let record = givable_record(items)?;
-        let is_check = record.kind.as_str() == CHECK;
+        let is_check = record.kind.as_str() == CHECK_KIND;
         if peer == EVERYBODY {
             if is_check {
                 return Err(Refusal::BadCheck {}.into());
@@ -75,10 +76,10 @@ impl Live {
             return self.give_to_everybody(tx, record, items);
         }
 
-        let peer = self.recipient(tx, peer)?;
-        refuse_taken(tx, record, Whose::Peer(peer.id))?;
+        let peer = self.find_gift_recipient(tx, peer)?;
+        require_record_about(tx, record, RecordSubject::Peer(peer.id))?;
         let given = grants_given_to(tx, &peer)?;
-        let (selectors, scope) = match still_to_give(tx, &peer, &given, record, items) {
+        let (selectors, scope) = match missing_selectors(tx, &peer, &given, record, items) {
             // The company keeps the result of its check, also if the customer wants no copy.
             Err(StepError::Refused(Refusal::GiftRefused { .. })) if is_check => {
                 (Vec::new(), GiftScope::Record)
@@ -86,25 +87,25 @@ impl Live {
             other => other?,
         };
 
-        let written = write(tx, record, items, &peer, scope)?;
+        let written = write_customer_record(tx, record, items, &peer, scope)?;
         if is_check {
-            checks::require_whole(tx, record, items)?;
-            audit::note_deed(tx, peer.id, Deed::Checked);
+            checks::require_complete(tx, record, items)?;
+            audit::note_action(tx, peer.id, AuditAction::Checked);
         }
         let marked = mark_changes_due(tx, &peer, &given, record, &written)?;
-        let mut deliveries = self.cut_marked(tx, marked)?;
+        let mut deliveries = self.deliver_marked(tx, marked)?;
 
         if peer.state == PeerState::Restored {
             if scope == GiftScope::Column {
-                owe(tx, &peer, items, &purpose)?;
+                mark_gift_owed(tx, &peer, items, &purpose)?;
             } else if !selectors.is_empty() {
                 return Err(Refusal::NotHeardYet { peer: peer.petname }.into());
             }
 
-            let postponed = Telling {
+            let postponed = PendingDelivery {
                 sequence: None,
-                posting: Posting::No,
-                ..self.telling_newest(tx, &peer)?
+                post_stage: PostStage::Skipped,
+                ..self.newest_entry_delivery(tx, &peer)?
             };
             let has_changes = written.iter().any(|field| !field.unchanged);
             return Ok(if has_changes {
@@ -117,7 +118,7 @@ impl Live {
         if !selectors.is_empty() {
             self.make_gift(tx, &peer, selectors, purpose, scope)?;
             if deliveries.iter().all(|earlier| earlier.sequence.is_some()) {
-                deliveries = vec![self.telling_newest(tx, &peer)?];
+                deliveries = vec![self.newest_entry_delivery(tx, &peer)?];
             }
         }
         Ok(deliveries)
@@ -130,32 +131,32 @@ impl Live {
         tx: &mut Tx<'_>,
         record: &RecordPath,
         items: &[SetItem],
-    ) -> StepResult<Vec<Telling>> {
-        refuse_taken(tx, record, Whose::Everybody)?;
+    ) -> StepResult<Vec<PendingDelivery>> {
+        require_record_about(tx, record, RecordSubject::Everybody)?;
         let written = record::set(tx, items)?;
-        match about::whose(tx, record)? {
-            Whose::Everybody => self.tell_changes(tx, &written, &[]),
-            _ => self.tell_changes(tx, &written, &[(record.clone(), Whose::Everybody)]),
+        match subject::load_subject(tx, record)? {
+            RecordSubject::Everybody => self.deliver_changes(tx, &written, &[]),
+            _ => self.deliver_changes(tx, &written, &[(record.clone(), RecordSubject::Everybody)]),
         }
     }
 
     /// Finds the customer of this name. She must be paired, or not have reconnected since a restore
     /// that the company has reviewed.
-    fn recipient(&mut self, tx: &mut Tx<'_>, name: &str) -> StepResult<Relationship> {
-        match Relationship::paired(tx, name) {
+    fn find_gift_recipient(&mut self, tx: &mut Tx<'_>, name: &str) -> StepResult<Relationship> {
+        match Relationship::resolve_paired(tx, name) {
             Err(StepError::Refused(Refusal::PeerRestored { .. })) => {}
             other => return other,
         }
 
-        let mut peer = Relationship::named(tx, name)?;
-        match Turn::of(tx, &peer)? {
-            Turn::Unreviewed => return Err(Refusal::GiftsUnreviewed {}.into()),
-            Turn::Unheard => return Ok(peer),
+        let mut peer = Relationship::resolve(tx, name)?;
+        match ResumeStatus::load(tx, &peer)? {
+            ResumeStatus::Unreviewed => return Err(Refusal::GiftsUnreviewed {}.into()),
+            ResumeStatus::AwaitingCustomer => return Ok(peer),
             // The background job has not reached this customer yet.
-            Turn::GoesOn => self.give_again(tx, &mut peer)?,
-            Turn::ByHand => {}
+            ResumeStatus::Ready => self.resume_gifts(tx, &mut peer)?,
+            ResumeStatus::Manual => {}
         }
-        Relationship::paired(tx, name)
+        Relationship::resolve_paired(tx, name)
     }
 
     /// Grants these selectors for good, and starts to deliver them.
@@ -167,7 +168,7 @@ impl Live {
         purpose: Purpose,
         scope: GiftScope,
     ) -> StepResult<()> {
-        let terms = Terms {
+        let terms = GrantTerms {
             selectors,
             purpose,
             mode: Mode::Give,
@@ -178,17 +179,17 @@ impl Live {
         };
         let gift = Grant {
             is_record_by_record: scope == GiftScope::Column,
-            ..give(tx, peer, terms)?
+            ..create_grant(tx, peer, terms)?
         };
 
         gift.save(tx);
-        self.deliver_new(tx, peer, gift)?;
+        self.deliver_new_grant(tx, peer, gift)?;
         Ok(())
     }
 
     /// Resumes the gifts to one page of customers, after the company has reviewed its restore.
     /// Returns the cursor of the next page.
-    pub(in crate::engine) fn give_again_to_some(
+    pub(in crate::engine) fn resume_gifts_page(
         &mut self,
         tx: &mut Tx<'_>,
         after: Option<RelationshipId>,
@@ -196,42 +197,42 @@ impl Live {
         /// Small, because each customer costs a few signatures.
         const PAGE_SIZE: usize = 32;
 
-        let page = Relationship::page(tx, after, PAGE_SIZE)?;
+        let page = Relationship::load_page(tx, after, PAGE_SIZE)?;
         let next = page.get(PAGE_SIZE - 1).map(|peer| peer.id);
         for mut peer in page {
-            if Turn::of(tx, &peer)? == Turn::GoesOn {
-                self.give_again(tx, &mut peer)?;
+            if ResumeStatus::load(tx, &peer)? == ResumeStatus::Ready {
+                self.resume_gifts(tx, &mut peer)?;
             }
         }
         Ok(next)
     }
 
     /// Resumes a customer's grants after a restore, and makes the gifts that she is owed.
-    fn give_again(&mut self, tx: &mut Tx<'_>, peer: &mut Relationship) -> StepResult<()> {
-        restore::resume(tx, peer)?;
-        self.give_owed(tx, peer)?;
-        if self.sessions.is_live(peer.id) {
-            self.cut_all(tx, peer)?;
+    fn resume_gifts(&mut self, tx: &mut Tx<'_>, peer: &mut Relationship) -> StepResult<()> {
+        restore::resume_grants(tx, peer)?;
+        self.make_owed_gifts(tx, peer)?;
+        if self.sessions.is_connected(peer.id) {
+            self.deliver_all_due(tx, peer)?;
             rekey::start_if_due(tx, &mut Relationship::load(tx, peer.id)?)?;
         }
-        tx.touch(peer.id);
+        tx.note_has_news(peer.id);
         Ok(())
     }
 
     /// Makes the gifts that are owed to a customer, unless she has them or has refused them.
-    pub(in crate::engine) fn give_owed(
+    pub(in crate::engine) fn make_owed_gifts(
         &mut self,
         tx: &mut Tx<'_>,
         peer: &Relationship,
     ) -> StepResult<()> {
-        let Some(mut incarnation) = Incarnation::of(tx, peer)? else {
+        let Some(mut incarnation) = Incarnation::load(tx, peer)? else {
             return Ok(());
         };
-        if incarnation.owed.is_empty() || !peer.gets_values() {
+        if incarnation.pending_gifts.is_empty() || !peer.may_receive_values() {
             return Ok(());
         }
 
-        let mut owed = std::mem::take(&mut incarnation.owed);
+        let mut owed = std::mem::take(&mut incarnation.pending_gifts);
         incarnation.save(tx, peer.id);
 
         // Each round makes one gift, of all the selectors that share a kind and a purpose.
@@ -263,9 +264,9 @@ impl Live {
         purpose: Purpose,
     ) -> StepResult<()> {
         let given = grants_given_to(tx, peer)?;
-        for gift in running_gifts(tx, peer, &given, kind)? {
+        for gift in active_gifts(tx, peer, &given, kind)? {
             for lent in &gift.selectors {
-                if lent.taken_back.is_none() {
+                if lent.revoked_at.is_none() {
                     selectors.retain(|selector| *selector != lent.selector);
                 }
             }
@@ -299,7 +300,7 @@ fn givable_record(items: &[SetItem]) -> Result<&RecordPath, Refusal> {
 }
 
 fn grants_given_to(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Grant>> {
-    let mut grants = Grant::with(tx, peer.id)?;
+    let mut grants = Grant::load_all_with(tx, peer.id)?;
     grants.retain(|grant| grant.direction == Direction::Given);
     Ok(grants)
 }
@@ -310,22 +311,22 @@ fn mark_changes_due(
     peer: &Relationship,
     given: &[Grant],
     record: &RecordPath,
-    written: &[Written],
+    written: &[WrittenField],
 ) -> StepResult<BTreeSet<(RelationshipId, GrantId)>> {
     // Only this customer can follow the record, so the grants of all others are never read.
     let open_grants = given.iter().filter(|grant| !grant.is_over());
-    let mut followers = Followers::among(open_grants.map(|grant| grant.id));
-    let subject = Whose::Peer(peer.id);
+    let mut followers = Followers::for_grants(open_grants.map(|grant| grant.id));
+    let subject = RecordSubject::Peer(peer.id);
 
     let mut marked = BTreeSet::new();
     for field in written.iter().filter(|field| !field.unchanged) {
-        marked.extend(followers.mark(tx, &field.path, None, subject, |_, _| true)?);
+        marked.extend(followers.mark_due(tx, &field.path, None, subject, |_, _| true)?);
         if field.made_record {
             let id_field = record.field(FieldName::id());
-            marked.extend(followers.mark(tx, &id_field, None, subject, |_, _| true)?);
+            marked.extend(followers.mark_due(tx, &id_field, None, subject, |_, _| true)?);
         }
 
-        tx.happened(WatchEvent {
+        tx.notify_watchers(WatchEvent {
             path: Some(field.path.text()),
             ..WatchEvent::new("field_changed", tx.wall())
         });
@@ -335,7 +336,7 @@ fn mark_changes_due(
 
 /// Notes that these fields are owed. That includes those which a gift covers, since it may never
 /// have arrived.
-fn owe(
+fn mark_gift_owed(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     items: &[SetItem],
@@ -344,18 +345,22 @@ fn owe(
     let not_reconnected = || Refusal::NotHeardYet {
         peer: peer.petname.clone(),
     };
-    let mut incarnation = Incarnation::of(tx, peer)?.ok_or_else(not_reconnected)?;
+    let mut incarnation = Incarnation::load(tx, peer)?.ok_or_else(not_reconnected)?;
     for SetItem { path, .. } in items {
         let column = Selector::Column {
             kind: path.record.kind.clone(),
             field: path.field.clone(),
         };
-        if incarnation.owed.iter().all(|(owed, _)| *owed != column) {
-            incarnation.owed.push((column, purpose.clone()));
+        if incarnation
+            .pending_gifts
+            .iter()
+            .all(|(owed, _)| *owed != column)
+        {
+            incarnation.pending_gifts.push((column, purpose.clone()));
         }
     }
 
-    if incarnation.owed.len() > SELECTORS_MAX {
+    if incarnation.pending_gifts.len() > SELECTORS_MAX {
         return Err(not_reconnected().into());
     }
 
@@ -364,7 +369,7 @@ fn owe(
 }
 
 /// Our active gifts of a kind. It is refused if the customer has given that kind back.
-fn running_gifts<'g>(
+fn active_gifts<'g>(
     tx: &Tx<'_>,
     peer: &Relationship,
     given: &'g [Grant],
@@ -401,19 +406,19 @@ fn running_gifts<'g>(
 
 /// Writes the record, and notes whose it is. A field that a `*` covers from now on counts as
 /// changed.
-fn write(
+fn write_customer_record(
     tx: &mut Tx<'_>,
     record: &RecordPath,
     items: &[SetItem],
     peer: &Relationship,
     scope: GiftScope,
-) -> StepResult<Vec<Written>> {
+) -> StepResult<Vec<WrittenField>> {
     let mut written = record::set(tx, items)?;
-    about::note(tx, record, Whose::Peer(peer.id))?;
+    subject::set_subject(tx, record, RecordSubject::Peer(peer.id))?;
 
     if scope == GiftScope::Column {
         let names = items.iter().map(|item| item.path.field.clone()).collect();
-        let newly_given = about::note_given(tx, record, names)?;
+        let newly_given = subject::mark_given(tx, record, names)?;
         for field in &mut written {
             if newly_given.contains(&field.path.field) {
                 field.unchanged = false;
@@ -424,8 +429,12 @@ fn write(
 }
 
 /// Refuses a record that already exists and is about somebody other than `subject`.
-fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, subject: Whose) -> StepResult<()> {
-    if record::row_of(tx, record)?.is_some() && about::whose(tx, record)? != subject {
+fn require_record_about(
+    tx: &Tx<'_>,
+    record: &RecordPath,
+    subject: RecordSubject,
+) -> StepResult<()> {
+    if record::find_row(tx, record)?.is_some() && subject::load_subject(tx, record)? != subject {
         return Err(Refusal::GiftTaken {
             record: record.to_string(),
         }
@@ -436,21 +445,21 @@ fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, subject: Whose) -> StepResult<
 
 /// The selectors that a new gift needs beside the active ones, which may be none, and how they name
 /// the record.
-fn still_to_give(
+fn missing_selectors(
     tx: &Tx<'_>,
     peer: &Relationship,
     given: &[Grant],
     record: &RecordPath,
     items: &[SetItem],
 ) -> StepResult<(Vec<Selector>, GiftScope)> {
-    let active = running_gifts(tx, peer, given, &record.kind)?;
+    let active = active_gifts(tx, peer, given, &record.kind)?;
 
     // The customer stores a record that came by name apart from one that came by `*`, so the two
     // scopes are never mixed.
     let is_by_name = active
         .iter()
         .flat_map(|gift| &gift.selectors)
-        .filter(|lent| lent.taken_back.is_none())
+        .filter(|lent| lent.revoked_at.is_none())
         .any(|lent| matches!(&lent.selector, Selector::Field(path) if path.record == *record));
     let scope = if is_by_name {
         GiftScope::Record

@@ -7,69 +7,69 @@
 use std::collections::BTreeSet;
 
 use crate::{
-    engine::Live,
+    engine::EngineState,
     model::{
-        audit::Deed,
+        audit::AuditAction,
         id::RelationshipId,
         path::{Path, RecordPath},
         refusal::Refusal,
     },
-    peer::{about, relationship::Relationship},
+    peer::{relationship::Relationship, subject},
     sharing::{audit, staff::Role},
     step::{
-        command::{AnyCommand, Ticket, Whose},
+        command::{AnyCommand, RecordSubject, Ticket},
         store::StoreResult,
         table::Table,
         tx::{RecordChange, StepResult, Tx},
     },
 };
 
-impl Live {
+impl EngineState {
     /// Runs the command of a login that has this role.
     ///
     /// # Errors
     /// [`Refusal::OwnerLabels`] if anybody but an owner would change a customer's name, account or
     /// number. Records and programs find a customer by these, so whoever sets one can pass a friend
     /// off as somebody else.
-    pub(super) fn command_of_login(
+    pub(super) fn run_login_command(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         role: Role,
         command: AnyCommand,
     ) -> StepResult<()> {
-        if role != Role::Owner && promises_label(&command) {
+        if role != Role::Owner && assigns_label_later(&command) {
             return Err(Refusal::OwnerLabels {}.into());
         }
         if let AnyCommand::Get {
             paths, from: None, ..
         } = &command
         {
-            note_own_records(tx, paths)?;
+            audit_own_records_viewed(tx, paths)?;
         }
 
         // Saying that the words differ removes a pairing together with its labels.
         let may_change_labels =
             role == Role::Owner || matches!(command, AnyCommand::Confirm { .. });
-        let deed = deed_of(&command);
-        let subject = subject_of(tx, &command);
-        let written_before = tx.written();
+        let deed = audited_deed(&command);
+        let subject = audited_subject(tx, &command);
+        let written_before = tx.write_totals();
 
-        self.command(tx, ticket, command)?;
+        self.run_command(tx, ticket, command)?;
 
         if !may_change_labels && has_changed_labels(tx) {
             return Err(Refusal::OwnerLabels {}.into());
         }
-        let is_unnoted_change = tx.written() != written_before && tx.audit.lines.is_empty();
+        let is_unnoted_change = tx.write_totals() != written_before && tx.audit.lines.is_empty();
         if is_unnoted_change && let Some(deed) = deed {
-            note_change(tx, deed, subject.as_ref())?;
+            audit_change(tx, deed, subject.as_ref())?;
         }
         Ok(())
     }
 }
 
 /// Whether the command names a label that a customer gets later, in a step that no login runs.
-fn promises_label(command: &AnyCommand) -> bool {
+fn assigns_label_later(command: &AnyCommand) -> bool {
     match command {
         AnyCommand::Invite {
             account, customer, ..
@@ -81,31 +81,31 @@ fn promises_label(command: &AnyCommand) -> bool {
 
 fn has_changed_labels(tx: &Tx<'_>) -> bool {
     tx.written_keys()
-        .any(|(key, _)| Table::of(key.as_bytes()) == Some(Table::Chosen))
+        .any(|(key, _)| Table::from_key(key.as_bytes()) == Some(Table::ChosenNames))
 }
 
 /// What the audit calls the changes of this command, unless the command notes a deed of its own.
-fn deed_of(command: &AnyCommand) -> Option<Deed> {
+fn audited_deed(command: &AnyCommand) -> Option<AuditAction> {
     match command {
         // It only stores the audit's lines that were still in memory.
         AnyCommand::ReadAudit { .. } => None,
-        AnyCommand::Give { .. } => Some(Deed::Gave),
-        AnyCommand::Rename { .. } => Some(Deed::Renamed),
-        AnyCommand::Ask { .. } => Some(Deed::Asked),
+        AnyCommand::Give { .. } => Some(AuditAction::Gave),
+        AnyCommand::Rename { .. } => Some(AuditAction::Renamed),
+        AnyCommand::Ask { .. } => Some(AuditAction::Asked),
         AnyCommand::Invite { .. } | AnyCommand::Accept { .. } | AnyCommand::Confirm { .. } => {
-            Some(Deed::Connected)
+            Some(AuditAction::Connected)
         }
-        AnyCommand::Forget { .. } => Some(Deed::Disconnected),
-        _ => Some(Deed::Changed),
+        AnyCommand::Forget { .. } => Some(AuditAction::Disconnected),
+        _ => Some(AuditAction::Changed),
     }
 }
 
 /// What the audit's line for this command names: the record that it gives, such as
 /// `invoice/2027-14`, or its operation.
-fn subject_of(tx: &Tx<'_>, command: &AnyCommand) -> Option<String> {
+fn audited_subject(tx: &Tx<'_>, command: &AnyCommand) -> Option<String> {
     match command {
         AnyCommand::Give { items, .. } => items.first().map(|item| item.path.record.to_string()),
-        _ if deed_of(command) == Some(Deed::Changed) => {
+        _ if audited_deed(command) == Some(AuditAction::Changed) => {
             tx.audit.actor.as_ref()?.operation.map(str::to_owned)
         }
         _ => None,
@@ -114,7 +114,7 @@ fn subject_of(tx: &Tx<'_>, command: &AnyCommand) -> Option<String> {
 
 /// Audits a change once for each customer whose rows or records the step wrote, or else as one that
 /// concerns nobody.
-fn note_change(tx: &mut Tx<'_>, deed: Deed, subject: Option<&String>) -> StoreResult<()> {
+fn audit_change(tx: &mut Tx<'_>, deed: AuditAction, subject: Option<&String>) -> StoreResult<()> {
     // The keys of a customer's rows begin with the id of the relationship.
     let key_prefixes: BTreeSet<_> = tx
         .written_keys()
@@ -127,9 +127,9 @@ fn note_change(tx: &mut Tx<'_>, deed: Deed, subject: Option<&String>) -> StoreRe
         }
     }
 
-    for change in &tx.changed {
+    for change in &tx.changed_records {
         if let RecordChange::Record(record) = change {
-            customers.extend(customer_of(tx, record)?);
+            customers.extend(find_customer_of(tx, record)?);
         }
     }
 
@@ -144,24 +144,24 @@ fn note_change(tx: &mut Tx<'_>, deed: Deed, subject: Option<&String>) -> StoreRe
 
 /// Audits that the company's own records at these paths are viewed. Its own details concern no
 /// customer.
-fn note_own_records(tx: &mut Tx<'_>, paths: &[Path]) -> StoreResult<()> {
+fn audit_own_records_viewed(tx: &mut Tx<'_>, paths: &[Path]) -> StoreResult<()> {
     for path in paths {
         let record = match path {
             Path::Field(field) => &field.record,
             Path::Record(record) => record,
         };
         if record.id.as_str() != "me" {
-            let customer = customer_of(tx, record)?;
-            audit::note_deed(tx, customer.unwrap_or(audit::NOBODY), Deed::Viewed);
+            let customer = find_customer_of(tx, record)?;
+            audit::note_action(tx, customer.unwrap_or(audit::NOBODY), AuditAction::Viewed);
         }
     }
     Ok(())
 }
 
 /// The customer whom a record is about, if any.
-fn customer_of(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RelationshipId>> {
-    Ok(match about::whose(tx, record)? {
-        Whose::Peer(customer) => Some(customer),
-        Whose::Ours | Whose::Nobody | Whose::Everybody => None,
+fn find_customer_of(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RelationshipId>> {
+    Ok(match subject::load_subject(tx, record)? {
+        RecordSubject::Peer(customer) => Some(customer),
+        RecordSubject::Ours | RecordSubject::Nobody | RecordSubject::Everybody => None,
     })
 }

@@ -1,10 +1,10 @@
 //! The commands that invite, make counter codes, accept an invitation, and confirm a pairing.
 
 use crate::{
-    engine::{Live, boxes},
+    engine::{EngineState, mailboxes},
     link::session::Sessions,
     model::{
-        address::{dial_address, multiaddr},
+        address::{parse_multiaddr, to_multiaddr},
         id::InvitationId,
         limits::INVITATION_LIFETIME_MAX,
         refusal::Refusal,
@@ -22,17 +22,21 @@ use crate::{
     sharing::ask,
     step::{
         command::{
-            self, AnyOutput, Asking, CodeAt, CodeView, Command, Invite, PairingStage, PeerState,
-            Ticket, WordsAre,
+            self, AnyOutput, CodeAddresses, CodeView, Command, Invite, PairingAsk, PairingStage,
+            PeerState, Ticket, WordsComparison,
         },
         store::StoreResult,
         tx::{StepResult, Tx},
     },
 };
 
-impl Live {
+impl EngineState {
     /// Makes an invitation, which may carry an ask for whoever accepts it.
-    pub(super) fn invite(&mut self, tx: &mut Tx<'_>, invite: Invite) -> StepResult<AnyOutput> {
+    pub(super) fn create_invitation(
+        &mut self,
+        tx: &mut Tx<'_>,
+        invite: Invite,
+    ) -> StepResult<AnyOutput> {
         let Invite {
             lifetime,
             account,
@@ -52,41 +56,41 @@ impl Live {
             customer,
             ask,
         };
-        let invitation = self
-            .pairings
-            .invite(tx, &self.reachable(), lifetime, invitee)?;
-        Ok(Invite::output(invitation))
+        let invitation =
+            self.pairings
+                .invite(tx, &self.reachable_addresses(), lifetime, invitee)?;
+        Ok(Invite::box_output(invitation))
     }
 
     /// Makes a counter code, which may carry an ask for whoever scans it.
     pub(super) fn add_code(
         &self,
         tx: &mut Tx<'_>,
-        ask: Option<Box<Asking>>,
-        at: CodeAt,
+        ask: Option<Box<PairingAsk>>,
+        at: CodeAddresses,
         app: Option<String>,
     ) -> StepResult<CodeView> {
         let ask = plan_ask(tx, ask, tx.wall())?;
-        let row = CodeRow::add(tx, &self.reachable(), at, ask, app)?;
+        let row = CodeRow::add(tx, &self.reachable_addresses(), at, ask, app)?;
         self.code_view(tx, row)
     }
 
     /// The views of the counter codes in use.
-    pub(super) fn codes(&self, tx: &Tx<'_>) -> StepResult<Vec<CodeView>> {
-        CodeRow::in_use(tx)?
+    pub(super) fn list_codes(&self, tx: &Tx<'_>) -> StepResult<Vec<CodeView>> {
+        CodeRow::load_active(tx)?
             .into_iter()
             .map(|row| self.code_view(tx, row))
             .collect()
     }
 
     fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
-        let code = row.code()?;
+        let code = row.parse_code()?;
         let our_addresses: Vec<_> = self
-            .listening
+            .listen_addresses
             .iter()
-            .filter_map(|address| dial_address(address))
+            .filter_map(|address| parse_multiaddr(address))
             .collect();
-        let our_markets = markets::ours(tx)?;
+        let our_markets = markets::load_ours(tx)?;
         let named = Scanned::Code(code.clone()).named_markets().into_iter();
         let (markets, lost_markets) =
             named.partition(|url| our_markets.iter().any(|market| market.url == *url));
@@ -96,23 +100,23 @@ impl Live {
             lost_markets,
             id: row.id,
             text: code.to_text(),
-            made: row.made,
+            made: row.created_at,
             is_front: row.is_front,
             app: row.app,
-            addresses: code.addresses().iter().map(multiaddr).collect(),
+            addresses: code.addresses().iter().map(to_multiaddr).collect(),
             still_ours: code
                 .addresses()
                 .iter()
                 .filter(|address| our_addresses.contains(address))
-                .map(multiaddr)
+                .map(to_multiaddr)
                 .collect(),
-            ask: row.ask.map(|planned| ask::shown(*planned)),
+            ask: row.ask.map(|planned| ask::describe_planned(*planned)),
         })
     }
 
     /// Accepts an invitation or a counter code, and dials its maker. The reply waits until the
     /// pairing has moved on.
-    pub(super) fn accept(
+    pub(super) fn accept_invitation(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
@@ -120,7 +124,7 @@ impl Live {
         petname: Option<String>,
     ) -> StepResult<()> {
         if let Some(name) = &petname
-            && !crate::peer::petname::is_petname(name)
+            && !crate::peer::petname::is_valid_petname(name)
         {
             return Err(Refusal::BadPetname { name: name.clone() }.into());
         }
@@ -130,48 +134,48 @@ impl Live {
             |tx: &Tx<'_>, addresses: &[String]| find_connected_at(tx, sessions, addresses);
         let (id, scanned, addresses) = self.pairings.accept(tx, text, petname, connected_at)?;
 
-        let outbound_id = self.outbound_id();
-        self.pairings.on_outbound(outbound_id, id);
-        boxes::dial_inviter(tx, outbound_id, addresses, &scanned)?;
+        let outbound_id = self.new_outbound_id();
+        self.pairings.register_outbound(outbound_id, id);
+        mailboxes::dial_inviter(tx, outbound_id, addresses, &scanned)?;
         self.pairings.watch(tx, id, PairingStage::Open, ticket)
     }
 
     /// Records whether the user saw the same words on both devices, and finishes or cancels the
     /// pairing.
-    pub(super) fn confirm(
+    pub(super) fn confirm_pairing(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         id: InvitationId,
-        words: WordsAre,
+        words: WordsComparison,
     ) -> StepResult<()> {
         match words {
-            WordsAre::TheSame => self.confirm_same_words(tx, id)?,
-            WordsAre::Different => {
-                if let Some((link, request)) = self.pairings.differs(tx, id)? {
+            WordsComparison::Same => self.confirm_same_words(tx, id)?,
+            WordsComparison::Different => {
+                if let Some((link, request)) = self.pairings.decline(tx, id)? {
                     self.decline_pairing(tx, link, &request);
                 }
             }
         }
 
         let view = self.pairings.view(id)?;
-        tx.reply(ticket, Ok(command::Confirm::output(view)));
+        tx.reply(ticket, Ok(command::Confirm::box_output(view)));
         Ok(())
     }
 
     /// Confirms a pairing on our side, and opens a session over its link to notify the peer.
     fn confirm_same_words(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<()> {
-        let Some((peer, link)) = self.pairings.confirmed(tx, id)? else {
+        let Some((peer, link)) = self.pairings.confirm(tx, id)? else {
             return Ok(());
         };
-        self.confirm_here(tx, Relationship::load(tx, peer)?)?;
-        self.tell_those_who_wait(tx)?;
+        self.confirm_pairing_locally(tx, Relationship::load(tx, peer)?)?;
+        self.dispatch_wait_events(tx)?;
 
         if let Some(link) = link
             && self.links.contains(&link)
-            && !self.sessions.is_coming(peer)
+            && !self.sessions.is_connected_or_connecting(peer)
         {
-            self.hello(tx, &Relationship::load(tx, peer)?, link)?;
+            self.send_hello(tx, &Relationship::load(tx, peer)?, link)?;
         }
         Ok(())
     }
@@ -180,7 +184,7 @@ impl Live {
 /// Checks the ask, if any, that is sent to whoever pairs by an invitation or a counter code.
 fn plan_ask(
     tx: &Tx<'_>,
-    asking: Option<Box<Asking>>,
+    asking: Option<Box<PairingAsk>>,
     latest: Timestamp,
 ) -> StepResult<Option<Box<PlannedAsk>>> {
     match asking {
@@ -195,11 +199,11 @@ fn find_connected_at(
     sessions: &Sessions,
     addresses: &[String],
 ) -> StoreResult<Option<String>> {
-    for id in sessions.relationships() {
+    for id in sessions.connected_peers() {
         // Nodes on different local networks share private addresses, so only a direct connection
         // shows who is at one.
         let is_direct = sessions
-            .of(id)
+            .newest(id)
             .is_some_and(|session| !session.link.is_through_market());
         if !is_direct {
             continue;

@@ -2,11 +2,11 @@
 
 use crate::{
     engine::{
-        Live,
-        waits::{Posting, Telling},
+        EngineState,
+        pending_replies::{PendingDelivery, PostStage},
     },
     model::{
-        audit::{ActorKind, Deed},
+        audit::{ActorKind, AuditAction},
         id::{GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
         path::{FieldPath, Selector},
@@ -14,15 +14,15 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, chosen::Chosen, incarnation, relationship::Relationship},
+    peer::{chosen_labels::ChosenLabels, incarnation, relationship::Relationship, subject},
     sharing::{
         audit, downloads,
-        grant::{Grant, Kept},
+        grant::{Grant, SystemRetention},
         reading::{
             self, ReadOutcome,
-            loans::{self, Budget},
+            whole_grants::{self, ReadBudget},
         },
-        usage::{self, Uses},
+        usage::{self, UseCounter},
     },
     step::{
         command::{PeerState, PersonView, Usage},
@@ -33,7 +33,7 @@ use crate::{
 /// Most people in one answer, so that the step stays short.
 const PEOPLE_MAX: usize = 250;
 
-impl Live {
+impl EngineState {
     /// Reads what each of these customers lends. It returns fewer views than `people` if the answer
     /// would grow too large.
     pub(super) fn read_people(
@@ -43,7 +43,7 @@ impl Live {
         purposes: Option<&[Purpose]>,
         usage: &Usage,
     ) -> StepResult<Vec<PersonView>> {
-        about::require_company(tx)?;
+        subject::require_company(tx)?;
         if let Usage::Counted { reason } | Usage::Passed { reason, .. } = usage {
             Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         }
@@ -51,20 +51,20 @@ impl Live {
         let mut views = Vec::new();
         let mut spent_bytes = 0;
         for (index, id) in people.iter().enumerate().take(PEOPLE_MAX) {
-            if index % loans::PREFETCHED == 0 {
-                loans::prefetch(tx, &people[index..], usage)?;
+            if index % whole_grants::PREFETCH_BATCH == 0 {
+                whole_grants::prefetch(tx, &people[index..], usage)?;
             }
 
             // Each person has a whole budget, so that what is left out does not depend on who came
             // before.
-            let mut budget = Budget {
-                is_small: *usage == Usage::Indexed,
-                ..Budget::default()
+            let mut budget = ReadBudget {
+                is_preview: *usage == Usage::Indexed,
+                ..ReadBudget::default()
             };
             let view = self.read_person(tx, *id, purposes, usage, &mut budget)?;
             spent_bytes += budget.spent_bytes + selectors_size_bytes(&view);
             views.push(view);
-            if spent_bytes > Budget::MAX_BYTES / 8 {
+            if spent_bytes > ReadBudget::MAX_BYTES / 8 {
                 break;
             }
         }
@@ -80,7 +80,7 @@ impl Live {
         paths: &[FieldPath],
         purpose: &Purpose,
         reason: &str,
-    ) -> StepResult<Telling> {
+    ) -> StepResult<PendingDelivery> {
         Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         if !(1..=SELECTORS_MAX).contains(&paths.len()) {
             return Err(Refusal::BadSelection {
@@ -89,9 +89,9 @@ impl Live {
             .into());
         }
 
-        let peer = Relationship::named(tx, peer)?;
-        let mut uses = Uses::default();
-        let peer_time = self.sessions.time_at_least(peer.id, tx.now.running);
+        let peer = Relationship::resolve(tx, peer)?;
+        let mut uses = UseCounter::default();
+        let peer_time = self.sessions.peer_time(peer.id, tx.now.running);
         for path in paths {
             let (grant, selector) = match reading::read(tx, &peer, path, Some(purpose), peer_time) {
                 Ok(ReadOutcome::Value {
@@ -106,18 +106,18 @@ impl Live {
                 }
                 Err(other) => return Err(other),
             };
-            uses.count(peer.id, grant, selector, reason, tx.now);
+            uses.count_read(peer.id, grant, selector, reason, tx.now);
         }
 
-        uses.write(tx)?;
-        audit::note(tx, peer.id, Deed::Read, Some(purpose), paths);
-        let is_sent_now = peer.state == PeerState::Paired && self.sessions.takes_report(peer.id);
+        uses.flush(tx)?;
+        audit::note(tx, peer.id, AuditAction::Read, Some(purpose), paths);
+        let is_sent_now = peer.state == PeerState::Paired && self.sessions.admit_report(peer.id);
         if is_sent_now {
-            usage::report(tx, &peer)?;
+            usage::send_report(tx, &peer)?;
         }
 
-        let mut delivery = self.telling_newest(tx, &peer)?;
-        delivery.posting = Posting::No;
+        let mut delivery = self.newest_entry_delivery(tx, &peer)?;
+        delivery.post_stage = PostStage::Skipped;
         if !is_sent_now {
             delivery.sequence = None;
         }
@@ -131,16 +131,16 @@ impl Live {
         id: RelationshipId,
         purposes: Option<&[Purpose]>,
         usage: &Usage,
-        budget: &mut Budget,
+        budget: &mut ReadBudget,
     ) -> StepResult<PersonView> {
         let mut view = PersonView {
             id,
             name: String::new(),
-            customer: Chosen::of(tx, id)?.number(),
+            customer: ChosenLabels::load_or_default(tx, id)?.customer_or_account(),
             state: PeerState::Closed,
             since: tx.wall(),
-            loans: Vec::new(),
-            is_cut: false,
+            grants: Vec::new(),
+            is_truncated: false,
             is_paused: false,
             withheld: Vec::new(),
         };
@@ -150,20 +150,21 @@ impl Live {
         };
 
         view.is_paused = incarnation::is_paused(tx, &peer)?;
-        if view.is_paused && matches!(usage, Usage::Kept | Usage::Counted { .. }) {
-            view.withheld = loans::withheld(tx, &peer, purposes)?;
+        if view.is_paused && matches!(usage, Usage::Retained | Usage::Counted { .. }) {
+            view.withheld = whole_grants::views_without_values(tx, &peer, purposes)?;
         }
 
-        let peer_time = self.sessions.time_at_least(id, tx.now.running);
-        let mut readable = loans::readable(tx, &peer, purposes, peer_time)?;
+        let peer_time = self.sessions.peer_time(id, tx.now.running);
+        let mut readable = whole_grants::readable_grants(tx, &peer, purposes, peer_time)?;
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage {
-            readable = loans::for_recipient(tx, readable, to)?;
+            readable = whole_grants::narrow_to_recipient(tx, readable, to)?;
         }
 
         let mut unreported = UnreportedUses::default();
         for (mut grant, mut loan, current) in readable {
             if *usage != Usage::NoValues {
-                let selectors_read = loans::fill(tx, &peer, (&grant, current), &mut loan, budget)?;
+                let selectors_read =
+                    whole_grants::fill_values(tx, &peer, (&grant, current), &mut loan, budget)?;
                 if !selectors_read.is_empty() {
                     self.record_use(
                         tx,
@@ -175,11 +176,11 @@ impl Live {
                     )?;
                 }
             }
-            view.loans.push(loan);
+            view.grants.push(loan);
         }
 
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage
-            && view.loans.iter().all(|loan| loan.records.is_empty())
+            && view.grants.iter().all(|loan| loan.records.is_empty())
         {
             return Err(Refusal::RecipientNotNamed {
                 name: to.chars().take(NAME_MAX_BYTES).collect(),
@@ -189,24 +190,24 @@ impl Live {
 
         // The report of a download is never held back, or a confirmation of a purge could overtake
         // it.
-        let is_urgent = !unreported.downloaded.is_empty() && self.sessions.is_live(id);
+        let is_urgent = !unreported.downloaded.is_empty() && self.sessions.is_connected(id);
         if let Usage::Downloaded(download) = usage {
             audit_download(tx, &view);
             let first_end = unreported.grant_ends.into_iter().min();
-            downloads::add(tx, *download, id, unreported.downloaded, first_end)?;
+            downloads::add_person(tx, *download, id, unreported.downloaded, first_end)?;
         }
 
         if peer.state == PeerState::Paired
-            && (is_urgent || (unreported.has_new_copy && self.sessions.takes_report(id)))
+            && (is_urgent || (unreported.has_new_copy && self.sessions.admit_report(id)))
         {
-            usage::report(tx, &peer)?;
+            usage::send_report(tx, &peer)?;
         }
 
         Ok(PersonView {
             name: peer.petname,
             state: peer.state,
             since: peer.since,
-            is_cut: budget.is_cut,
+            is_truncated: budget.is_exhausted,
             ..view
         })
     }
@@ -221,7 +222,7 @@ impl Live {
         usage: &Usage,
         unreported: &mut UnreportedUses,
     ) -> StepResult<()> {
-        if let Some(deed) = deed_of(tx, usage) {
+        if let Some(deed) = audited_deed(tx, usage) {
             let names = selectors.iter().map(|index| grant.selector(*index));
             audit::note(tx, peer.id, deed, Some(&grant.purpose), names);
         }
@@ -229,16 +230,17 @@ impl Live {
         match usage {
             Usage::Counted { reason } => {
                 for index in selectors {
-                    self.uses.count(peer.id, grant.id, *index, reason, tx.now);
+                    self.uses
+                        .count_read(peer.id, grant.id, *index, reason, tx.now);
                 }
             }
-            Usage::Kept if grant.kept == Kept::No => {
-                usage::note_kept(tx, grant)?;
+            Usage::Retained if grant.retention == SystemRetention::No => {
+                usage::note_retained(tx, grant)?;
                 unreported.has_new_copy = true;
             }
             Usage::Passed { to, reason } => {
                 usage::report_passed(tx, peer, grant, selectors, [to, reason])?;
-                self.wait_for(tx, peer)?;
+                self.add_to_waiting_list(tx, peer)?;
             }
             Usage::Downloaded(_) => {
                 usage::count_download(tx, grant, selectors)?;
@@ -266,32 +268,32 @@ struct UnreportedUses {
 
 /// Audits a download in one line, with the selectors of all grants that yielded records.
 fn audit_download(tx: &mut Tx<'_>, view: &PersonView) {
-    let with_records = view.loans.iter().filter(|loan| !loan.records.is_empty());
+    let with_records = view.grants.iter().filter(|loan| !loan.records.is_empty());
     let purpose = with_records.clone().next().map(|loan| &loan.purpose);
     let selectors = with_records.flat_map(|loan| &loan.selectors);
-    audit::note(tx, view.id, Deed::Downloaded, purpose, selectors);
+    audit::note(tx, view.id, AuditAction::Downloaded, purpose, selectors);
 }
 
 /// The size of the selectors' text in a view.
 fn selectors_size_bytes(view: &PersonView) -> usize {
-    view.loans
+    view.grants
         .iter()
         .flat_map(|loan| &loan.selectors)
-        .flat_map(Selector::pieces)
+        .flat_map(Selector::text_parts)
         .map(str::len)
         .sum()
 }
 
 /// What the audit calls the reading of a grant's values. The node's own search and mirror disclose
 /// nothing to anybody, and a download has one line for all grants.
-fn deed_of(tx: &Tx<'_>, usage: &Usage) -> Option<Deed> {
+fn audited_deed(tx: &Tx<'_>, usage: &Usage) -> Option<AuditAction> {
     match usage {
         Usage::NoValues | Usage::Indexed | Usage::Downloaded(_) => None,
-        Usage::Kept => match &tx.audit.actor {
-            Some(actor) if actor.kind != ActorKind::Computer => Some(Deed::Read),
+        Usage::Retained => match &tx.audit.actor {
+            Some(actor) if actor.kind != ActorKind::Computer => Some(AuditAction::Read),
             _ => None,
         },
-        Usage::Counted { .. } | Usage::PassedAgain { .. } => Some(Deed::Read),
-        Usage::Passed { .. } => Some(Deed::Passed),
+        Usage::Counted { .. } | Usage::PassedAgain { .. } => Some(AuditAction::Read),
+        Usage::Passed { .. } => Some(AuditAction::Passed),
     }
 }

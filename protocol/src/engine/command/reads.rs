@@ -2,25 +2,25 @@
 
 use crate::{
     engine::{
-        Live,
-        waits::{Copies, LiveRead},
+        EngineState,
+        pending_replies::{CopiesRead, LiveRead},
     },
     model::{
-        audit::Deed,
+        audit::AuditAction,
         id::{Pseudonym, RelationshipId},
         limits::SHORT_TEXT_MAX_BYTES,
         path::{FieldName, FieldPath, Path},
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{case::Case, concern::Noted, log, petname, relationship::Relationship},
+    peer::{case::Case, concern::StoredConcerns, log, petname, relationship::Relationship},
     sharing::{
         audit,
         grant::{self, Grant},
         reading::{self, ReadOutcome, overlap},
     },
     step::{
-        command::{self, Command, Concern, FieldView, Page, PeerState, Ticket, Why},
+        command::{self, Command, Concern, FieldView, Page, PeerState, ReadContext, Ticket},
         tx::{StepError, StepResult, Tx},
     },
     wire::{
@@ -29,40 +29,40 @@ use crate::{
     },
 };
 
-impl Live {
+impl EngineState {
     /// Reads what a peer lends, after giving the peer a chance to deliver a revocation.
-    pub(super) fn get_in_time(
+    pub(super) fn get_lent_fields(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         paths: Vec<Path>,
         peer: String,
-        why: Why,
+        why: ReadContext,
     ) -> StepResult<()> {
         Refusal::check_length("reason", &why.reason, SHORT_TEXT_MAX_BYTES)?;
-        if let Some(views) = self.get_cached(tx, &paths, &peer, &why)? {
-            tx.reply(ticket, Ok(command::Get::output(views)));
+        if let Some(views) = self.read_from_cache(tx, &paths, &peer, &why)? {
+            tx.reply(ticket, Ok(command::Get::box_output(views)));
             return Ok(());
         }
 
-        let relationship = Relationship::named(tx, &peer)?;
+        let relationship = Relationship::resolve(tx, &peer)?;
         let id = relationship.id;
         // A read that waits for its lender is answered in a later step, which does not know who
         // asked.
-        audit::note(tx, id, Deed::Read, why.purpose.as_ref(), &paths);
+        audit::note(tx, id, AuditAction::Read, why.purpose.as_ref(), &paths);
 
         let can_be_asked = relationship.state == PeerState::Paired && relationship.can_be_dialled();
-        if can_be_asked && self.first_word.is_awaited(id) {
-            self.first_word
-                .wait(ticket, id, peer, paths, why, tx.now.running);
-            if !self.sessions.is_live(id) {
-                self.dialler.want(id, tx.now.running);
-                self.dial(tx)?;
+        if can_be_asked && self.delayed_reads.should_delay(id) {
+            self.delayed_reads
+                .delay(ticket, id, peer, paths, why, tx.now.running);
+            if !self.sessions.is_connected(id) {
+                self.dialler.add(id, tx.now.running);
+                self.dial_due_peers(tx)?;
             }
             return Ok(());
         }
 
-        let outcome = self.get_from(tx, ticket, &paths, &peer, &why);
+        let outcome = self.read_from_lender(tx, ticket, &paths, &peer, &why);
         if let Err(StepError::Refused(Refusal::LeaseOver { .. })) = outcome
             && let Some(until) = relationship.doubts.paused_until
         {
@@ -71,9 +71,9 @@ impl Live {
 
         match outcome {
             Err(StepError::Refused(refusal @ Refusal::LeaseOver { .. }))
-                if self.sessions.is_live(id) =>
+                if self.sessions.is_connected(id) =>
             {
-                match Noted::of(tx, id)?.clock {
+                match StoredConcerns::load_or_default(tx, id)?.clock {
                     Some(Concern::ClockAhead { minutes } | Concern::ClockBehind { minutes }) => {
                         Err(Refusal::ClocksDiffer { peer, minutes }.into())
                     }
@@ -83,49 +83,52 @@ impl Live {
             Err(StepError::Refused(refusal @ Refusal::LeaseOver { .. })) if can_be_asked => {
                 // The lender may be online with nothing to send. Any message from it renews the
                 // lease.
-                self.dialler.want(id, tx.now.running);
-                self.dial(tx)?;
-                let is_connecting = self.dialler.is_dialling(id) || self.sessions.is_greeting(id);
-                if is_connecting && self.first_word.has_room() {
-                    self.first_word
-                        .wait(ticket, id, peer, paths, why, tx.now.running);
+                self.dialler.add(id, tx.now.running);
+                self.dial_due_peers(tx)?;
+                let is_connecting =
+                    self.dialler.is_dialling(id) || self.sessions.has_pending_hello(id);
+                if is_connecting && self.delayed_reads.has_capacity() {
+                    self.delayed_reads
+                        .delay(ticket, id, peer, paths, why, tx.now.running);
                 } else {
                     tx.reply(ticket, Err(refusal));
                 }
                 Ok(())
             }
             Err(StepError::Refused(Refusal::NoLiveAnswer { .. }))
-                if can_be_asked && self.may_be_visiting(id) && self.first_word.has_room() =>
+                if can_be_asked
+                    && self.may_be_visiting(id)
+                    && self.delayed_reads.has_capacity() =>
             {
-                self.first_word
-                    .wait(ticket, id, peer, paths, why, tx.now.running);
-                self.dialler.hurry(id, tx.now.running);
-                self.dial(tx)
+                self.delayed_reads
+                    .delay(ticket, id, peer, paths, why, tx.now.running);
+                self.dialler.dial_now(id, tx.now.running);
+                self.dial_due_peers(tx)
             }
             other => other,
         }
     }
 
     /// Reads fields through the cache. `None` if any of them needs the slow path.
-    fn get_cached(
+    fn read_from_cache(
         &mut self,
         tx: &mut Tx<'_>,
         paths: &[Path],
         peer: &str,
-        why: &Why,
+        why: &ReadContext,
     ) -> StepResult<Option<Vec<FieldView>>> {
         // The cache knows petnames, but not who chose them.
-        if petname::looks_like_number(peer) {
+        if petname::looks_like_customer_number(peer) {
             return Ok(None);
         }
-        let Some(lender) = self.cache.peer(tx, peer)? else {
+        let Some(lender) = self.cache.find_peer(tx, peer)? else {
             return Ok(None);
         };
-        if lender.can_be_asked && self.first_word.is_awaited(lender.id) {
+        if lender.can_be_asked && self.delayed_reads.should_delay(lender.id) {
             return Ok(None);
         }
 
-        let peer_time = self.sessions.time_at_least(lender.id, tx.now.running);
+        let peer_time = self.sessions.peer_time(lender.id, tx.now.running);
         let mut readings = Vec::with_capacity(paths.len());
         let mut sources = Vec::new();
         for path in paths {
@@ -145,12 +148,12 @@ impl Live {
             readings.push(reading);
         }
 
-        if !overlap::from_several_loans(&sources).is_empty() {
+        if !overlap::mixed_address_parts(&sources).is_empty() {
             return Ok(None);
         }
 
         for reading in &readings {
-            self.uses.count(
+            self.uses.count_read(
                 lender.id,
                 reading.grant,
                 reading.selector,
@@ -159,20 +162,26 @@ impl Live {
             );
         }
 
-        audit::note(tx, lender.id, Deed::Read, why.purpose.as_ref(), paths);
+        audit::note(
+            tx,
+            lender.id,
+            AuditAction::Read,
+            why.purpose.as_ref(),
+            paths,
+        );
         Ok(Some(
             readings.into_iter().map(|reading| reading.view).collect(),
         ))
     }
 
     /// Answers the reads that waited for a peer, once it has synced or proved unreachable.
-    pub(in crate::engine) fn release_reads_of(
+    pub(in crate::engine) fn release_delayed_reads(
         &mut self,
         tx: &mut Tx<'_>,
         id: RelationshipId,
     ) -> StepResult<()> {
-        for read in self.first_word.had(id) {
-            match self.get_from(tx, read.ticket, &read.paths, &read.peer, &read.why) {
+        for read in self.delayed_reads.release(id) {
+            match self.read_from_lender(tx, read.ticket, &read.paths, &read.peer, &read.why) {
                 Err(StepError::Refused(refusal)) => tx.reply(read.ticket, Err(refusal)),
                 other => other?,
             }
@@ -182,16 +191,16 @@ impl Live {
 
     /// Reads what a peer lends: from our copy where there is one, live where the grant allows no
     /// copy.
-    fn get_from(
+    fn read_from_lender(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         paths: &[Path],
         peer: &str,
-        why: &Why,
+        why: &ReadContext,
     ) -> StepResult<()> {
-        let relationship = Relationship::named(tx, peer)?;
-        let peer_time = self.sessions.time_at_least(relationship.id, tx.now.running);
+        let relationship = Relationship::resolve(tx, peer)?;
+        let peer_time = self.sessions.peer_time(relationship.id, tx.now.running);
         let fields = expand_to_fields(tx, &relationship, peer, paths, why, peer_time)?;
 
         let mut views: Vec<Option<FieldView>> = Vec::with_capacity(fields.len());
@@ -237,28 +246,28 @@ impl Live {
                 }
             }
         }
-        overlap::require_whole(tx, &relationship, &sources)?;
+        overlap::require_consistent_address(tx, &relationship, &sources)?;
 
         if live_fields.is_empty() {
             for (grant, selector) in counted {
                 self.uses
-                    .count(relationship.id, grant, selector, &why.reason, tx.now);
+                    .count_read(relationship.id, grant, selector, &why.reason, tx.now);
             }
             let views = views.into_iter().flatten().collect();
-            tx.reply(ticket, Ok(command::Get::output(views)));
+            tx.reply(ticket, Ok(command::Get::box_output(views)));
             return Ok(());
         }
 
         self.require_live_lender(&relationship, peer)?;
         require_reads_left(&live_fields, current_hour(tx), peer)?;
 
-        let copies = Copies {
-            counted,
+        let copies = CopiesRead {
+            selectors: counted,
             reason: why.reason.clone(),
         };
-        let get = self.waits.start_get(tx, ticket, views, copies, peer);
+        let get = self.replies.start_get(tx, ticket, views, copies, peer);
         let reason = (!why.reason.is_empty()).then(|| ReadReason(why.reason.clone()));
-        let extras = Extras::of(reason.as_ref());
+        let extras = Extras::from_option(reason.as_ref());
         for field in live_fields {
             self.send_live_read(tx, &relationship, get, field, &extras)?;
         }
@@ -273,7 +282,7 @@ impl Live {
                 until,
             });
         }
-        if !self.sessions.is_live(lender.id) {
+        if !self.sessions.is_connected(lender.id) {
             return Err(Refusal::NoLiveAnswer {
                 peer: name.to_owned(),
             });
@@ -319,7 +328,7 @@ impl Live {
             record,
             nonce,
         };
-        log::append_with(tx, lender, &body, extras, None)?;
+        log::append_with_extras(tx, lender, &body, extras, None)?;
 
         let read = LiveRead {
             get,
@@ -330,7 +339,7 @@ impl Live {
             record,
             path,
         };
-        self.waits.start_read(nonce, read);
+        self.replies.start_live_read(nonce, read);
         Ok(())
     }
 }
@@ -351,7 +360,7 @@ fn expand_to_fields(
     lender: &Relationship,
     name: &str,
     paths: &[Path],
-    why: &Why,
+    why: &ReadContext,
     peer_time: Option<Timestamp>,
 ) -> StepResult<Vec<FieldPath>> {
     let mut fields = Vec::new();

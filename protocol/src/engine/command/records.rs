@@ -3,33 +3,34 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
-    engine::{Live, waits::Telling},
+    engine::{EngineState, pending_replies::PendingDelivery},
     model::{
         id::{GrantId, RelationshipId},
         path::{FieldName, Path, RecordPath, Selector},
     },
     operations::import,
     peer::{
-        about,
         case::Case,
         relationship::{Freeze, Relationship},
+        subject,
     },
     record,
     sharing::{delivery, flight, grant::Grant, reassign},
     step::{
         command::{
-            self, Command, Consent, Direction, Gone, Hindrance, ImportPage, ImportedView,
-            PeerState, Removed, SetItem, Ticket, UndoneView, WatchEvent, Whose, Written,
+            self, Command, Consent, DeliveryObstacle, Direction, ImportPage, ImportedView,
+            PeerState, RecordRemoval, RecordSubject, RemovedField, SetItem, Ticket, UndoneView,
+            WatchEvent, WrittenField,
         },
-        job::{Job, Round},
+        job::{Job, ResealRound},
         tx::{StepResult, Tx},
     },
 };
 
-impl Live {
+impl EngineState {
     /// Writes fields, records whom each record in `about` is about, and replies once the changes
     /// are delivered.
-    pub(super) fn set(
+    pub(super) fn set_fields(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
@@ -38,38 +39,45 @@ impl Live {
     ) -> StepResult<()> {
         let mut subjects = Vec::new();
         for (record, name) in about {
-            subjects.push((record, about::read(tx, &name, about::Origin::Typed)?));
+            subjects.push((
+                record,
+                subject::resolve_subject(tx, &name, subject::NameOrigin::Typed)?,
+            ));
         }
 
         let written = record::set(tx, items)?;
-        let deliveries = self.tell_changes(tx, &written, &subjects)?;
-        self.waits
-            .tell(tx, ticket, command::Set::output(written), deliveries);
+        let deliveries = self.deliver_changes(tx, &written, &subjects)?;
+        self.replies.reply_when_delivered(
+            tx,
+            ticket,
+            command::Set::box_output(written),
+            deliveries,
+        );
         Ok(())
     }
 
     /// Imports one page of items, and delivers the changes.
-    pub(super) fn import(
+    pub(super) fn import_page(
         &mut self,
         tx: &mut Tx<'_>,
         mut page: ImportPage,
     ) -> StepResult<ImportedView> {
         let items = std::mem::take(&mut page.items);
-        let mut settled = std::mem::take(&mut page.settled).into_iter();
+        let mut settled = std::mem::take(&mut page.planned).into_iter();
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
-            let outcome = import.take(tx, item, settled.next())?;
-            import.count(outcome);
+            let outcome = import.import_item(tx, item, settled.next())?;
+            import.count_item(outcome);
         }
 
         let import::Imported {
             view,
             written,
-            gone,
+            removed: gone,
             about,
         } = import.finish(tx)?;
-        self.tell_changes(tx, &written, &about)?;
-        self.tell_gone(tx, &gone)?;
+        self.deliver_changes(tx, &written, &about)?;
+        self.deliver_removals(tx, &gone)?;
         Ok(view)
     }
 
@@ -84,21 +92,21 @@ impl Live {
         let import::Undone {
             view,
             written,
-            gone,
+            removed: gone,
         } = import::undo(tx, import, consent, after)?;
-        self.tell_changes(tx, &written, &[])?;
-        self.withdraw(tx, gone)?;
+        self.deliver_changes(tx, &written, &[])?;
+        self.withdraw_removed_fields(tx, gone)?;
         Ok(view)
     }
 
     /// Notifies the followers of fields that an import removed.
-    fn tell_gone(&mut self, tx: &mut Tx<'_>, removed: &[Removed]) -> StepResult<()> {
-        let mut followers = delivery::Followers::of(tx)?;
+    fn deliver_removals(&mut self, tx: &mut Tx<'_>, removed: &[RemovedField]) -> StepResult<()> {
+        let mut followers = delivery::Followers::new(tx)?;
         let mut marked = BTreeSet::new();
         for field in removed {
-            let audience = about::audience(tx, &field.path.record)?;
-            let is_recipient = |peer, selector: &Selector| audience.goes_to(peer, selector);
-            marked.extend(followers.mark(
+            let audience = subject::load_audience(tx, &field.path.record)?;
+            let is_recipient = |peer, selector: &Selector| audience.may_go_to(peer, selector);
+            marked.extend(followers.mark_due(
                 tx,
                 &field.path,
                 Some(field.version),
@@ -107,86 +115,86 @@ impl Live {
             )?);
         }
 
-        self.wait_for_all(tx, &marked)?;
-        self.cut_marked(tx, marked)?;
+        self.expedite_marked(tx, &marked)?;
+        self.deliver_marked(tx, marked)?;
         Ok(())
     }
 
     /// Marks changed fields and reassigned records as due, and cuts cells at once for connected
     /// followers.
-    pub(in crate::engine) fn tell_changes(
+    pub(in crate::engine) fn deliver_changes(
         &mut self,
         tx: &mut Tx<'_>,
-        written: &[Written],
-        about: &[(RecordPath, Whose)],
-    ) -> StepResult<Vec<Telling>> {
-        let mut marked = reassign::records(tx, about, written)?;
-        self.wait_for_all(tx, &marked)?;
+        written: &[WrittenField],
+        about: &[(RecordPath, RecordSubject)],
+    ) -> StepResult<Vec<PendingDelivery>> {
+        let mut marked = reassign::reassign_records(tx, about, written)?;
+        self.expedite_marked(tx, &marked)?;
 
-        let mut followers = delivery::Followers::of(tx)?;
+        let mut followers = delivery::Followers::new(tx)?;
         for field in written.iter().filter(|field| !field.unchanged) {
-            let audience = about::audience(tx, &field.path.record)?;
-            let is_recipient = |peer, selector: &Selector| audience.goes_to(peer, selector);
-            marked.extend(followers.mark(tx, &field.path, None, audience, is_recipient)?);
+            let audience = subject::load_audience(tx, &field.path.record)?;
+            let is_recipient = |peer, selector: &Selector| audience.may_go_to(peer, selector);
+            marked.extend(followers.mark_due(tx, &field.path, None, audience, is_recipient)?);
 
             // A record's id can be lent too, and it exists as soon as the record has a field.
             if field.made_record {
                 let id_field = field.path.record.field(FieldName::id());
-                marked.extend(followers.mark(tx, &id_field, None, audience, is_recipient)?);
+                marked.extend(followers.mark_due(tx, &id_field, None, audience, is_recipient)?);
             }
 
-            tx.happened(WatchEvent {
+            tx.notify_watchers(WatchEvent {
                 path: Some(field.path.text()),
                 ..WatchEvent::new("field_changed", tx.wall())
             });
         }
-        self.cut_marked(tx, marked)
+        self.deliver_marked(tx, marked)
     }
 
     /// Keeps dialling the holders of these grants and replaces their posts, since their updates may
     /// remove a value.
-    pub(super) fn wait_for_all(
+    pub(super) fn expedite_marked(
         &mut self,
         tx: &mut Tx<'_>,
         marked: &BTreeSet<(RelationshipId, GrantId)>,
     ) -> StepResult<()> {
         let peers: BTreeSet<_> = marked.iter().map(|(peer, _)| *peer).collect();
         for peer in peers {
-            self.press_end(tx, &Relationship::load(tx, peer)?)?;
+            self.expedite_delivery(tx, &Relationship::load(tx, peer)?)?;
         }
         Ok(())
     }
 
     /// Sends the due changes of these grants to the holders that are within reach. Returns one
     /// pending delivery for each holder.
-    pub(super) fn cut_marked(
+    pub(super) fn deliver_marked(
         &mut self,
         tx: &mut Tx<'_>,
         marked: BTreeSet<(RelationshipId, GrantId)>,
-    ) -> StepResult<Vec<Telling>> {
-        let mut deliveries: BTreeMap<RelationshipId, Telling> = BTreeMap::new();
+    ) -> StepResult<Vec<PendingDelivery>> {
+        let mut deliveries: BTreeMap<RelationshipId, PendingDelivery> = BTreeMap::new();
         for (id, grant) in marked {
             let relationship = Relationship::load(tx, id)?;
             let mut sequence = None;
             if self.is_within_reach(id)
                 && let Some(mut grant) = Grant::find(tx, id, grant)?
             {
-                sequence = delivery::cut(tx, &relationship, &mut grant)?;
+                sequence = delivery::cut_next_entry(tx, &relationship, &mut grant)?;
                 if delivery::is_due(tx, &grant)? {
                     // The changes exceed one entry. The rest follows once this one is acknowledged.
                     sequence = None;
                 }
             }
 
-            let because = self.withheld(&relationship);
-            self.plan_post(tx, &relationship);
-            let posting = Self::posting(&relationship, because);
-            let delivery = Telling {
+            let because = self.value_hindrance(&relationship);
+            self.schedule_post(tx, &relationship);
+            let posting = Self::initial_post_stage(&relationship, because);
+            let delivery = PendingDelivery {
                 relationship: id,
-                peer: relationship.petname,
+                petname: relationship.petname,
                 sequence,
-                because,
-                posting,
+                hindrance: because,
+                post_stage: posting,
                 recall: None,
             };
 
@@ -202,23 +210,23 @@ impl Live {
     }
 
     /// Why a value that changed does not reach a peer.
-    fn withheld(&self, relationship: &Relationship) -> Hindrance {
+    fn value_hindrance(&self, relationship: &Relationship) -> DeliveryObstacle {
         match (relationship.state, relationship.frozen) {
-            (_, Some(Freeze::WeAreOlder)) => Hindrance::OlderCopy,
-            (_, Some(Freeze::Forked)) => Hindrance::Forked,
+            (_, Some(Freeze::WeAreOlder)) => DeliveryObstacle::OlderCopy,
+            (_, Some(Freeze::Forked)) => DeliveryObstacle::Forked,
             (_, Some(Freeze::Contested | Freeze::ContestedWhileRestored | Freeze::Replaced)) => {
-                Hindrance::Contested
+                DeliveryObstacle::Contested
             }
-            _ if relationship.is_contested_there() => Hindrance::Contested,
-            (PeerState::Restored, None) => Hindrance::Suspended,
-            _ if relationship.doubts.paused_until.is_some() => Hindrance::Paused,
-            _ if relationship.is_paused_there() => Hindrance::PausedThere,
-            _ => self.absence(relationship.id),
+            _ if relationship.is_contested_by_peer() => DeliveryObstacle::Contested,
+            (PeerState::Restored, None) => DeliveryObstacle::Suspended,
+            _ if relationship.doubts.paused_until.is_some() => DeliveryObstacle::Paused,
+            _ if relationship.is_paused_by_peer() => DeliveryObstacle::PausedThere,
+            _ => self.connection_hindrance(relationship.id),
         }
     }
 
     /// Removes a field or a whole record, and replies once its holders are notified.
-    pub(super) fn remove(
+    pub(super) fn remove_path(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
@@ -228,47 +236,51 @@ impl Live {
             Path::Record(record) => (record, None),
             Path::Field(path) => (&path.record, Some(&path.field)),
         };
-        let whose = about::audience(tx, record)?;
+        let whose = subject::load_audience(tx, record)?;
         let removed = record::remove(tx, record, field)?;
         let count = u64::try_from(removed.len()).unwrap_or(u64::MAX);
 
-        let gone = Gone {
+        let gone = RecordRemoval {
             record: record.clone(),
-            whose,
+            subject: whose,
             fields: removed,
         };
-        let deliveries = self.withdraw(tx, vec![gone])?;
-        self.waits
-            .tell(tx, ticket, command::Remove::output(count), deliveries);
+        let deliveries = self.withdraw_removed_fields(tx, vec![gone])?;
+        self.replies.reply_when_delivered(
+            tx,
+            ticket,
+            command::Remove::box_output(count),
+            deliveries,
+        );
         Ok(())
     }
 
     /// Stops delivering removed fields, notifies their holders, and makes the store's old bytes of
     /// them unreadable.
-    pub(super) fn withdraw(
+    pub(super) fn withdraw_removed_fields(
         &mut self,
         tx: &mut Tx<'_>,
-        removed: Vec<Gone>,
-    ) -> StepResult<Vec<Telling>> {
+        removed: Vec<RecordRemoval>,
+    ) -> StepResult<Vec<PendingDelivery>> {
         if removed.is_empty() {
             return Ok(Vec::new());
         }
 
-        let mut in_flight = flight::under_way(tx, removed.iter().map(|gone| gone.whose))?;
-        let mut followers = delivery::Followers::of(tx)?;
+        let mut in_flight = flight::grants_in_flight(tx, removed.iter().map(|gone| gone.subject))?;
+        let mut followers = delivery::Followers::new(tx)?;
         let mut marked = BTreeSet::new();
         let mut paths = BTreeSet::new();
         let mut columns = BTreeSet::new();
-        for Gone {
+        for RecordRemoval {
             record,
-            whose,
+            subject: whose,
             mut fields,
         } in removed
         {
-            let was_recipient = |peer, selector: &Selector| whose.goes_to(peer, selector);
+            let was_recipient = |peer, selector: &Selector| whose.may_go_to(peer, selector);
             let id = record.field(FieldName::id());
-            if record::present(tx, &id)?.is_none() {
-                fields.push(Removed {
+            if record::current_value(tx, &id)?.is_none() {
+                fields.push(RemovedField {
                     path: id,
                     version: record::ID_VERSION,
                 });
@@ -282,7 +294,7 @@ impl Live {
                 was_recipient,
             )?);
             for field in fields {
-                marked.extend(followers.mark(
+                marked.extend(followers.mark_due(
                     tx,
                     &field.path,
                     Some(field.version),
@@ -293,16 +305,16 @@ impl Live {
                 paths.insert(field.path);
             }
             // The deleted rows become permanently unreadable once their bucket has a new key.
-            Job::reseal(tx, tx.record_tag(&record)[0])?;
+            Job::schedule_reseal(tx, tx.record_tag(&record)[0])?;
         }
 
-        self.wait_for_all(tx, &marked)?;
-        let deliveries = self.cut_marked(tx, marked)?;
+        self.expedite_marked(tx, &marked)?;
+        let deliveries = self.deliver_marked(tx, marked)?;
 
         // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain
         // values that open them. A large company has too many grants to look for those, so its
         // round reseals every bucket.
-        if Round::takes(tx, 0..=u8::MAX)? {
+        if ResealRound::enqueue_if_paced(tx, 0..=u8::MAX)? {
             return Ok(deliveries);
         }
 
@@ -310,16 +322,16 @@ impl Live {
             Selector::Field(path) => paths.contains(path),
             Selector::Column { kind, field } => columns.contains(&(kind.clone(), field.clone())),
         };
-        for grant in Grant::all(tx)? {
+        for grant in Grant::load_all(tx)? {
             if grant.direction == Direction::Given
                 && grant
                     .selectors
                     .iter()
                     .any(|lent| is_removed(&lent.selector))
             {
-                Job::reseal(tx, grant.relationship.as_bytes()[0])?;
+                Job::schedule_reseal(tx, grant.relationship.as_bytes()[0])?;
                 // The grant's due marks named the record.
-                Job::reseal(tx, grant.id.as_bytes()[0])?;
+                Job::schedule_reseal(tx, grant.id.as_bytes()[0])?;
             }
         }
         Ok(deliveries)

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use crate::{
     engine::{
-        Live,
-        waits::{Posting, Recalling, Telling},
+        EngineState,
+        pending_replies::{PendingDelivery, PostStage, RecallProgress},
     },
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Refusal, time::Timestamp},
-    peer::{about, backlog::Backlog, case::Case, log, relationship::Relationship},
+    peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject},
     sharing::{
         delivery, downloads, give_back,
         grant::{Ended, Grant},
@@ -16,13 +16,13 @@ use crate::{
         holding::drop_all,
         recalls::{self, Recalls},
         recipients,
-        revocation::{still_lent, take_back},
+        revocation::{find_overlapping, revoke},
         suspended, usage,
     },
     step::{
         command::{
-            self, Command, Direction, Hindrance, PeerState, Purge, RevokedGrant, RevokedView,
-            Ticket,
+            self, Command, DeliveryObstacle, Direction, PeerState, PurgeState, RevokedGrant,
+            RevokedView, Ticket,
         },
         job::Announce,
         tx::{StepResult, Tx},
@@ -30,7 +30,7 @@ use crate::{
     wire::body::Closed,
 };
 
-impl Live {
+impl EngineState {
     /// Ends a grant that we hold, and notifies its lender.
     pub(super) fn give_back(
         &mut self,
@@ -38,7 +38,7 @@ impl Live {
         ticket: Ticket,
         id: &str,
     ) -> StepResult<()> {
-        let grant = give_back::held(tx, id)?;
+        let grant = give_back::find_held(tx, id)?;
         if grant.ended.is_some() {
             let state = if grant.given_back {
                 "given_back"
@@ -46,7 +46,7 @@ impl Live {
                 grant.state(tx.wall()).as_str()
             };
             return Err(Refusal::GrantIsOver {
-                id: grant.shown.to_string(),
+                id: grant.shown_id.to_string(),
                 state: state.to_owned(),
             }
             .into());
@@ -56,15 +56,19 @@ impl Live {
         if relationship.state == PeerState::Paired {
             // Uses must be logged before the end. Reporting them changes the grant's row, so it is
             // read again below.
-            self.write_uses(tx)?;
-            usage::report(tx, &relationship)?;
+            self.flush_uses(tx)?;
+            usage::send_report(tx, &relationship)?;
         }
 
-        let sequence = give_back::end(tx, &relationship, &mut give_back::held(tx, id)?)?;
-        self.wait_for(tx, &relationship)?;
-        let deliveries = vec![self.telling(&relationship, sequence)];
-        self.waits
-            .tell(tx, ticket, command::GiveBack::output(()), deliveries);
+        let sequence = give_back::end(tx, &relationship, &mut give_back::find_held(tx, id)?)?;
+        self.add_to_waiting_list(tx, &relationship)?;
+        let deliveries = vec![self.entry_delivery(&relationship, sequence)];
+        self.replies.reply_when_delivered(
+            tx,
+            ticket,
+            command::GiveBack::box_output(()),
+            deliveries,
+        );
         Ok(())
     }
 
@@ -75,24 +79,24 @@ impl Live {
         ticket: Ticket,
         mut grant: Grant,
     ) -> StepResult<()> {
-        if let Some(revoked) = suspended::end(tx, &grant, |_| true)? {
+        if let Some(revoked) = suspended::revoke_for_good(tx, &grant, |_| true)? {
             let relationship = Relationship::load(tx, grant.relationship)?;
-            return self.revoked(tx, ticket, &relationship, vec![(grant, revoked)]);
+            return self.finish_revocation(tx, ticket, &relationship, vec![(grant, revoked)]);
         }
 
-        if !grant.can_be_taken_back() {
+        if !grant.is_revocable() {
             let state = grant.state(tx.wall()).as_str().to_owned();
             return Err(Refusal::GrantIsOver {
-                id: grant.shown.to_string(),
+                id: grant.shown_id.to_string(),
                 state,
             }
             .into());
         }
 
         let relationship = Relationship::load(tx, grant.relationship)?;
-        let indices = grant.live_selectors();
-        let revoked = take_back(tx, &relationship, &mut grant, &indices)?;
-        self.revoked(tx, ticket, &relationship, vec![(grant, revoked)])
+        let indices = grant.live_indexes();
+        let revoked = revoke(tx, &relationship, &mut grant, &indices)?;
+        self.finish_revocation(tx, ticket, &relationship, vec![(grant, revoked)])
     }
 
     /// Revokes these selectors in all grants to a peer, or everything if there are none.
@@ -109,24 +113,24 @@ impl Live {
             }
             .into());
         }
-        let relationship = Relationship::named(tx, peer)?;
-        let is_swept = selectors.is_empty() && sweep(tx, &relationship)?;
+        let relationship = Relationship::resolve(tx, peer)?;
+        let is_swept = selectors.is_empty() && queue_sweep(tx, &relationship)?;
 
         let is_selected = |lent: &Selector| selectors.is_empty() || selectors.contains(lent);
         let mut revoked = Vec::new();
         let mut not_lent: Vec<&Selector> = selectors.iter().collect();
-        for mut grant in Grant::with(tx, relationship.id)? {
-            if let Some(revocation) = suspended::end(tx, &grant, is_selected)? {
+        for mut grant in Grant::load_all_with(tx, relationship.id)? {
+            if let Some(revocation) = suspended::revoke_for_good(tx, &grant, is_selected)? {
                 not_lent.retain(|selector| !revocation.selectors.contains(selector));
                 revoked.push((grant, revocation));
                 continue;
             }
-            if grant.direction != Direction::Given || !grant.can_be_taken_back() {
+            if grant.direction != Direction::Given || !grant.is_revocable() {
                 continue;
             }
 
             let mut indices = Vec::new();
-            for index in grant.live_selectors() {
+            for index in grant.live_indexes() {
                 let lent = grant.selector(index);
                 not_lent.retain(|selector| *selector != lent);
                 if is_selected(lent) {
@@ -134,12 +138,12 @@ impl Live {
                 }
             }
             if !indices.is_empty() {
-                let revocation = take_back(tx, &relationship, &mut grant, &indices)?;
+                let revocation = revoke(tx, &relationship, &mut grant, &indices)?;
                 revoked.push((grant, revocation));
             }
         }
 
-        let may_lack_grants = recalls::may_lack_loans(tx, &relationship)?;
+        let may_lack_grants = recalls::may_lack_grants(tx, &relationship)?;
         if let Some(selector) = not_lent.first() {
             if may_lack_grants {
                 return Err(Refusal::LoansUnlisted {
@@ -156,7 +160,7 @@ impl Live {
 
         // A copy of a home learns that it is old only from the peer. Without a session, the sweep
         // has to go out.
-        let knows_all_grants = !may_lack_grants && self.sessions.is_live(relationship.id);
+        let knows_all_grants = !may_lack_grants && self.sessions.is_connected(relationship.id);
         if revoked.is_empty() && (knows_all_grants || !is_swept) {
             return Err(Refusal::NothingLent {
                 peer: peer.to_owned(),
@@ -164,12 +168,12 @@ impl Live {
             }
             .into());
         }
-        self.revoked(tx, ticket, &relationship, revoked)
+        self.finish_revocation(tx, ticket, &relationship, revoked)
     }
 
     /// Follows up on revocations that are already in the log: records them in the history, presses
     /// for their delivery, and replies with what the peer can still read.
-    fn revoked(
+    fn finish_revocation(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
@@ -180,10 +184,10 @@ impl Live {
             .iter()
             .flat_map(|(_, revocation)| revocation.selectors.clone())
             .collect();
-        let still_lent = still_lent(tx, relationship.id, &selectors)?;
+        let still_lent = find_overlapping(tx, relationship.id, &selectors)?;
 
         // Another copy of this home may have lent for longer, or may renew the lease.
-        let may_hold_unlisted = recalls::may_lack_loans(tx, relationship)?;
+        let may_hold_unlisted = recalls::may_lack_grants(tx, relationship)?;
         let lease_until = if may_hold_unlisted {
             None
         } else {
@@ -196,42 +200,50 @@ impl Live {
             for (index, lent) in (0..).zip(&grant.selectors) {
                 // A grant names each selector once.
                 if revocation.selectors.contains(&lent.selector) {
-                    downloaded |= downloads::was_heard(tx, grant, index)?;
+                    downloaded |= downloads::was_reported(tx, grant, index)?;
                     indices.insert(usize::from(index));
                 }
             }
-            grant_history::of_selectors(tx, relationship, "revoked", grant, &indices, tx.wall());
+            grant_history::emit_for_selectors(
+                tx,
+                relationship,
+                "revoked",
+                grant,
+                &indices,
+                tx.wall(),
+            );
         }
 
         // Cells of other selectors that shared a withdrawn payload are resent.
-        if self.sessions.is_live(relationship.id) {
+        if self.sessions.is_connected(relationship.id) {
             for (grant, _) in &mut revoked {
                 if grant.ended.is_none() && delivery::is_due(tx, grant)? {
-                    delivery::cut(tx, relationship, grant)?;
+                    delivery::cut_next_entry(tx, relationship, grant)?;
                 }
             }
         }
 
-        self.plan_renewal(tx, relationship)?;
-        self.press_end(tx, relationship)?;
+        self.schedule_head_renewal(tx, relationship)?;
+        self.expedite_delivery(tx, relationship)?;
 
         let named_recipients = revoked.iter().flat_map(|(grant, revocation)| {
-            recipients::of_selectors(&grant.recipients, &revocation.selectors)
+            recipients::narrow_to_selectors(&grant.recipients, &revocation.selectors)
         });
-        let output = command::RevokeGrant::output(RevokedView {
+        let output = command::RevokeGrant::box_output(RevokedView {
             recipients: named_recipients.collect(),
             revoked: revoked
                 .into_iter()
                 .map(|(_, revocation)| revocation)
                 .collect(),
             still_lent,
-            purge: Purge::Awaited,
+            purge: PurgeState::Awaited,
             lease_until,
             downloaded,
             may_hold_unlisted,
         });
-        let deliveries = vec![self.telling_of_end(tx, relationship)?];
-        self.waits.tell(tx, ticket, output, deliveries);
+        let deliveries = vec![self.revocation_delivery(tx, relationship)?];
+        self.replies
+            .reply_when_delivered(tx, ticket, output, deliveries);
         Ok(())
     }
 
@@ -243,8 +255,8 @@ impl Live {
         holder: &Relationship,
         revoked: &[(Grant, RevokedGrant)],
     ) -> StepResult<Option<Timestamp>> {
-        let mut last_contact = log::theirs(tx, holder)?.last_contact();
-        if self.sessions.is_live(holder.id) {
+        let mut last_contact = log::load_peer(tx, holder)?.last_contact();
+        if self.sessions.is_connected(holder.id) {
             last_contact = last_contact.max(Some(tx.wall()));
         }
 
@@ -257,29 +269,29 @@ impl Live {
     }
 
     /// The delivery that the reply to a revocation waits for, by the log or by a recall.
-    fn telling_of_end(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Telling> {
-        let mut delivery = self.telling_newest(tx, peer)?;
-        if !recalls::is_open(tx, peer)? {
+    fn revocation_delivery(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<PendingDelivery> {
+        let mut delivery = self.newest_entry_delivery(tx, peer)?;
+        if !recalls::has_unconfirmed(tx, peer)? {
             return Ok(delivery);
         }
 
-        if recalls::may_lack_loans(tx, peer)? {
+        if recalls::may_lack_grants(tx, peer)? {
             // The log says nothing of the grants that another copy of this home made, and its
             // newest entry may be acknowledged already.
             delivery.sequence = None;
-            delivery.posting = Posting::No;
+            delivery.post_stage = PostStage::Skipped;
         }
 
         let is_away = matches!(
-            delivery.because,
-            Hindrance::Offline | Hindrance::Unrecognised | Hindrance::Market
+            delivery.hindrance,
+            DeliveryObstacle::Offline | DeliveryObstacle::Unrecognised | DeliveryObstacle::Market
         );
         let has_market = delivery.sequence.is_none() && !peer.recall_boxes(tx)?.is_empty();
-        delivery.recall = Some(Recalling {
-            posting: if has_market {
-                Posting::Awaited
+        delivery.recall = Some(RecallProgress {
+            post_stage: if has_market {
+                PostStage::Scheduled
             } else {
-                Posting::No
+                PostStage::Skipped
             },
             awaits_receipt: delivery.sequence.is_none()
                 && (!is_away || peer.doubts.objection.is_some()),
@@ -289,15 +301,26 @@ impl Live {
 
     /// Ends a relationship: revokes all that we lent, drops all that we hold, and notifies the
     /// peer.
-    pub(super) fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> StepResult<()> {
-        let mut relationship = Relationship::named(tx, peer)?;
+    pub(super) fn end_relationship(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        peer: &str,
+    ) -> StepResult<()> {
+        let mut relationship = Relationship::resolve(tx, peer)?;
         if relationship.state == PeerState::Pending {
-            if let Some((link, request)) = self.pairings.forgotten(tx, relationship.id) {
+            if let Some((link, request)) =
+                self.pairings.cancel_for_relationship(tx, relationship.id)
+            {
                 self.decline_pairing(tx, link, &request);
             }
             relationship.erase(tx)?;
-            self.waits
-                .tell(tx, ticket, command::Forget::output(Vec::new()), Vec::new());
+            self.replies.reply_when_delivered(
+                tx,
+                ticket,
+                command::Forget::box_output(Vec::new()),
+                Vec::new(),
+            );
             return Ok(());
         }
 
@@ -310,26 +333,30 @@ impl Live {
 
         if relationship.state == PeerState::Paired {
             // This is the last chance to report pending uses.
-            self.write_uses(tx)?;
-            usage::report(tx, &relationship)?;
+            self.flush_uses(tx)?;
+            usage::send_report(tx, &relationship)?;
         }
 
-        sweep(tx, &relationship)?;
+        queue_sweep(tx, &relationship)?;
         let revoked = end_all_grants(tx, &relationship)?;
 
-        Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
-        suspended::forget(tx, relationship.id)?;
+        Backlog::load_or_default(tx, relationship.id)?.shred_payloads(tx)?;
+        suspended::delete_all(tx, relationship.id)?;
         log::append(tx, &relationship, &Closed {}, None)?;
-        self.press_end(tx, &relationship)?;
+        self.expedite_delivery(tx, &relationship)?;
         relationship.state = PeerState::Closed;
         relationship.save(tx);
-        crate::exchanges::rights::parcel::release(tx, &relationship)?;
-        crate::exchanges::wishes::closed(tx, &relationship)?;
-        crate::exchanges::devices::blocked_here(tx, &relationship)?;
+        crate::exchanges::rights::parcel::send_withheld_parts(tx, &relationship)?;
+        crate::exchanges::wishes::handle_closed(tx, &relationship)?;
+        crate::exchanges::devices::handle_closed_by_us(tx, &relationship)?;
 
-        let deliveries = vec![self.telling_of_end(tx, &relationship)?];
-        self.waits
-            .tell(tx, ticket, command::Forget::output(revoked), deliveries);
+        let deliveries = vec![self.revocation_delivery(tx, &relationship)?];
+        self.replies.reply_when_delivered(
+            tx,
+            ticket,
+            command::Forget::box_output(revoked),
+            deliveries,
+        );
         Ok(())
     }
 }
@@ -338,20 +365,20 @@ impl Live {
 /// revoked grants.
 fn end_all_grants(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Vec<String>> {
     let mut revoked = Vec::new();
-    for mut grant in Grant::open_with(tx, peer.id)? {
+    for mut grant in Grant::load_open_with(tx, peer.id)? {
         if grant.ended.is_some() {
             continue;
         }
 
         match grant.direction {
             Direction::Given => {
-                let indices = grant.live_selectors();
-                take_back(tx, peer, &mut grant, &indices)?;
-                revoked.push(grant.shown.to_string());
+                let indices = grant.live_indexes();
+                revoke(tx, peer, &mut grant, &indices)?;
+                revoked.push(grant.shown_id.to_string());
             }
             Direction::Held => {
                 let ended = Ended::Revoked { at: tx.wall() };
-                drop_all(tx, peer, &mut grant, ended, Announce::Tell)?;
+                drop_all(tx, peer, &mut grant, ended, Announce::Notify)?;
             }
         }
     }
@@ -360,8 +387,8 @@ fn end_all_grants(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Vec<String
 
 /// Queues a sweep, which also ends the grants that this copy of a person's home does not know.
 /// Returns whether it did: a company and a pending relationship send none.
-fn sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<bool> {
-    if peer.state == PeerState::Pending || about::is_companys(tx)? {
+fn queue_sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<bool> {
+    if peer.state == PeerState::Pending || subject::is_company(tx)? {
         return Ok(false);
     }
     Recalls::add_sweep(tx, peer)?;

@@ -4,8 +4,8 @@
 use super::*;
 use crate::{
     model::{id::LogId, limits::KEYS_OLD_AFTER},
-    peer::{concern, log::TheirLog},
-    step::command::{self, Concern, GrantView, Purge, Unconfirmed},
+    peer::{concern, log::PeerLog},
+    step::command::{self, Concern, GrantView, PurgeState, UnconfirmedPurge},
     wire::body::Purged,
 };
 
@@ -14,7 +14,7 @@ fn standing(ours: &mut Ours, peer: &Peer) -> (PeerState, Vec<Concern>) {
         let relationship = Relationship::load(tx, peer.ours).unwrap();
         (
             relationship.state,
-            concern::about(tx, &relationship).unwrap(),
+            concern::list_for(tx, &relationship).unwrap(),
         )
     })
 }
@@ -29,7 +29,7 @@ fn fetches(ours: &mut Ours, peer: &mut Peer) {
 
 fn shown(ours: &mut Ours, peer: &Peer, grant: GrantId) -> GrantView {
     ours.sees(|tx| {
-        view::grant(tx, &Grant::find(tx, peer.ours, grant).unwrap().unwrap())
+        view::grant_view(tx, &Grant::find(tx, peer.ours, grant).unwrap().unwrap())
             .unwrap()
             .unwrap()
     })
@@ -37,13 +37,15 @@ fn shown(ours: &mut Ours, peer: &Peer, grant: GrantId) -> GrantView {
 
 #[test]
 fn an_entry_with_a_false_receipt_is_refused() {
-    type Lie = fn(&mut TheirLog);
+    type Lie = fn(&mut PeerLog);
     let lies: [(&str, Lie); 5] = [
         ("none", |_| {}),
-        ("a made-up hash", |ours| ours.last = [9; 32]),
-        ("an entry that we never wrote", |ours| ours.next = 99),
+        ("a made-up hash", |ours| ours.last_hash = [9; 32]),
+        ("an entry that we never wrote", |ours| {
+            ours.next_sequence = 99
+        }),
         ("less than the entry before", |ours| {
-            (ours.next, ours.last) = (1, [0; 32])
+            (ours.next_sequence, ours.last_hash) = (1, [0; 32])
         }),
         ("another log", |ours| ours.log = LogId::from_bytes([9; 16])),
     ];
@@ -55,7 +57,7 @@ fn an_entry_with_a_false_receipt_is_refused() {
             .unwrap();
         let mut message = peer.message(Vec::new());
         peer.step(|tx, relationship| {
-            let mut row = log::theirs(tx, &relationship).unwrap();
+            let mut row = log::load_peer(tx, &relationship).unwrap();
             lie(&mut row);
             tx.put(&Key::their_log(relationship.id), &row);
         });
@@ -84,13 +86,13 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
     let purge = |view: GrantView| (view.purge, view.unconfirmed);
     assert_eq!(
         purge(shown(&mut ours, &peer, grant)),
-        (Purge::Awaited, Some(Unconfirmed::Untold))
+        (PurgeState::Awaited, Some(UnconfirmedPurge::Untold))
     );
 
     fetches(&mut ours, &mut peer);
     assert_eq!(
         purge(shown(&mut ours, &peer, grant)),
-        (Purge::Awaited, Some(Unconfirmed::Heard))
+        (PurgeState::Awaited, Some(UnconfirmedPurge::Heard))
     );
 
     peer.claims(
@@ -104,10 +106,10 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
     .unwrap();
     assert_eq!(
         purge(shown(&mut ours, &peer, grant)),
-        (Purge::Confirmed, None)
+        (PurgeState::Confirmed, None)
     );
 
-    let query = view::Log {
+    let query = view::ListEntries {
         peer: None,
         since: None,
         page: Page {
@@ -115,7 +117,7 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
             after: None,
         },
     };
-    let entries = ours.sees(|tx| view::entries(tx, &query).unwrap().items);
+    let entries = ours.sees(|tx| view::list_entries(tx, &query).unwrap().items);
     assert_eq!(entries.last().unwrap().summary.0, "log-purged");
 }
 
@@ -138,7 +140,7 @@ fn a_claim_that_our_home_is_older_freezes_only_with_our_own_signature() {
     }
 
     peer.says(&mut ours, &proven).unwrap();
-    let refused = ours.sees(|tx| Relationship::paired(tx, "one").unwrap_err());
+    let refused = ours.sees(|tx| Relationship::resolve_paired(tx, "one").unwrap_err());
     assert_eq!(
         refused,
         Refusal::OlderCopy {
@@ -167,7 +169,7 @@ fn a_peer_that_fills_the_disk_does_not_keep_out_the_revocation_of_another() {
         Ours::with(Side::Inviter, &["flooder", "lender"], PeerState::Paired);
     let (body, payload) = granted(id());
     peers[1].claims(&mut ours, &body, Some(&payload)).unwrap();
-    ours.takes(Event::Room { is_short: true });
+    ours.takes(Event::DiskLow { is_low: true });
     for _ in 0..10 {
         peers[0]
             .claims(

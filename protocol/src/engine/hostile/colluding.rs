@@ -3,7 +3,7 @@
 //! Each must be answered as if the other did not exist.
 
 use super::*;
-use crate::step::command::{self, AskState, NodeKind, Purge};
+use crate::step::command::{self, AskState, NodeKind, PurgeState};
 
 fn two() -> (Ours, Vec<Peer>) {
     Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired)
@@ -61,7 +61,7 @@ fn grants_of_two_peers_with_one_id_are_held_and_purged_apart() {
     let purged = ours.sees(|tx| Grant::find(tx, peers[1].ours, id()).unwrap().unwrap().purge);
     assert_eq!(
         purged,
-        Purge::Confirmed,
+        PurgeState::Confirmed,
         "silence would tell that the id was known"
     );
     assert_eq!(reads(&mut ours, &peers[0]), Ok("version 2".to_owned()));
@@ -104,7 +104,7 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
             limit: 100,
             after: None,
         };
-        let Ok(Some(asks)) = ours.does(view::Asks {
+        let Ok(Some(asks)) = ours.does(view::ListAsks {
             direction: None,
             only_open: false,
             page,
@@ -139,9 +139,9 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
         [AskState::Open, AskState::Granted]
     );
 
-    let given = ours.sees(|tx| Grant::with(tx, peers[1].ours).unwrap());
+    let given = ours.sees(|tx| Grant::load_all_with(tx, peers[1].ours).unwrap());
     assert_eq!(
-        given[0].said().ask,
+        given[0].to_body().ask,
         Some(agreed),
         "the peer hears the id that it chose"
     );

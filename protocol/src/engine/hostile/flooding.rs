@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::{
-    sharing::usage::totals::{TotalsView, UseTotals},
+    sharing::usage::totals::{ReadUseTotals, TotalsView},
     step::command::NodeKind,
     wire::{
         body::{Closed, Profile},
@@ -27,16 +27,18 @@ fn reports(ours: &mut Ours, peer: &mut Peer, grant: GrantId, round: usize) {
         reason: format!("{round:0>60} {number:0>60}"),
         kept: number == 1,
     });
-    let extras = Extras::of(Some(&UseNotes(notes.collect()))).with(&DownloadedLines(vec![0]));
+    let extras =
+        Extras::from_option(Some(&UseNotes(notes.collect()))).with(&DownloadedLines(vec![0]));
     let body = Used {
         lines: vec![line; 256],
     };
-    let sequence = peer.step(|tx, own| log::append_with(tx, &own, &body, &extras, None).unwrap());
+    let sequence =
+        peer.step(|tx, own| log::append_with_extras(tx, &own, &body, &extras, None).unwrap());
     peer.says_entry(ours, sequence);
 }
 
 fn totals(ours: &mut Ours, peer: &Peer) -> TotalsView {
-    ours.does(UseTotals(peer.name().to_owned()))
+    ours.does(ReadUseTotals(peer.name().to_owned()))
         .unwrap()
         .unwrap()
 }
@@ -46,7 +48,7 @@ fn totals(ours: &mut Ours, peer: &Peer) -> TotalsView {
 fn cost(ours: &mut Ours, peer: &Peer, grant: GrantId) -> (usize, usize) {
     ours.memory.2.take();
     totals(ours, peer);
-    ours.does(view::Recent {
+    ours.does(view::ListRecentEntries {
         peer: None,
         limit: 500,
     })
@@ -56,7 +58,7 @@ fn cost(ours: &mut Ours, peer: &Peer, grant: GrantId) -> (usize, usize) {
     })
     .unwrap();
 
-    ours.does(view::Used {
+    ours.does(view::ListUses {
         peer: None,
         since: None,
         page: Page {
@@ -158,7 +160,7 @@ fn pages_of_uses_have_each_line_once() {
         let mut reasons = Vec::new();
         loop {
             let listing = ours
-                .does(view::Used {
+                .does(view::ListUses {
                     peer: None,
                     since,
                     page: page.clone(),
@@ -181,18 +183,18 @@ fn a_peer_that_has_ended_the_relationship_can_store_only_a_few_more_uses() {
     peer.claims(&mut ours, &Body::Closed(Closed {}), None)
         .unwrap();
     let written = ours.sees(|tx| {
-        log::own(tx, &Relationship::load(tx, peer.ours).unwrap())
+        log::load_own(tx, &Relationship::load(tx, peer.ours).unwrap())
             .unwrap()
-            .next
+            .next_sequence
     });
 
     (0..34).for_each(|round| reports(&mut ours, &mut peer, grant, round));
 
     assert_eq!(totals(&mut ours, &peer).months[0].count, 32 * 256);
     let now_written = ours.sees(|tx| {
-        log::own(tx, &Relationship::load(tx, peer.ours).unwrap())
+        log::load_own(tx, &Relationship::load(tx, peer.ours).unwrap())
             .unwrap()
-            .next
+            .next_sequence
     });
     assert_eq!(now_written, written, "an answer would have to be delivered");
 }

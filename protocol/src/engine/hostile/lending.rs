@@ -13,7 +13,7 @@ use crate::{
     peer::petname::EVERYBODY,
     sharing::holding,
     step::{
-        command::{self, GrantState, Purge},
+        command::{self, GrantState, PurgeState},
         effect::Effect,
         job::{Announce, Job},
         table::EntryPart,
@@ -81,7 +81,7 @@ fn no_cell_comes_behind_the_work_that_takes_its_key_away() {
         let relationship = Relationship::load(tx, with).unwrap();
         let mut grant = Grant::find(tx, with, id()).unwrap().unwrap();
         let at = tx.wall();
-        holding::resumed(tx, &relationship, &mut grant, &[(0, 0)], at).unwrap();
+        holding::resume_after_restore(tx, &relationship, &mut grant, &[(0, 0)], at).unwrap();
     });
     ours.greeted_by(&mut peer);
     let scoped = peer.ours.scope(id());
@@ -213,7 +213,7 @@ fn whoever_makes_work_without_end_keeps_nobody_elses_from_being_done() {
     let grant = ours.sees(|tx| Grant::find(tx, with, id()).unwrap().unwrap());
     assert_eq!(
         (grant.state(grant.not_before), grant.purge),
-        (GrantState::Revoked, Purge::Confirmed)
+        (GrantState::Revoked, PurgeState::Confirmed)
     );
 }
 
@@ -224,9 +224,9 @@ fn work_whose_end_one_entry_cannot_tell_comes_to_its_end() {
     let with = peer.ours;
     let said = |ours: &mut Ours| {
         ours.sees(|tx| {
-            log::own(tx, &Relationship::load(tx, with).unwrap())
+            log::load_own(tx, &Relationship::load(tx, with).unwrap())
                 .unwrap()
-                .next
+                .next_sequence
         })
     };
     let before = said(&mut ours);
@@ -237,7 +237,7 @@ fn work_whose_end_one_entry_cannot_tell_comes_to_its_end() {
             relationship: with,
             grant: id(),
             selectors,
-            announce: Announce::Tell,
+            announce: Announce::Notify,
         }
         .start(tx);
     });
@@ -261,8 +261,8 @@ fn what_is_gone_and_was_never_held_makes_no_work_and_no_entry() {
     let last = |ours: &mut Ours| {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, with).unwrap();
-            let last = log::own(tx, &relationship).unwrap().next - 1;
-            kinds::kept_body(tx, &relationship, relationship.my_log, last)
+            let last = log::load_own(tx, &relationship).unwrap().next_sequence - 1;
+            kinds::load_body(tx, &relationship, relationship.my_first_log, last)
                 .unwrap()
                 .unwrap()
                 .1
@@ -295,11 +295,14 @@ fn a_grant_is_taken_back_by_its_id_whatever_ids_others_choose() {
         Grant::find(tx, peer.ours, theirs)
             .unwrap()
             .unwrap()
-            .shown
+            .shown_id
             .to_string()
     });
     for (typed, meant) in [(&short, mine), (&shown, theirs)] {
-        assert_eq!(ours.sees(|tx| Grant::named(tx, typed).unwrap().id), meant);
+        assert_eq!(
+            ours.sees(|tx| Grant::find_by_prefix(tx, typed).unwrap().id),
+            meant
+        );
     }
     let both = ours.does(view::GrantDetail {
         grant: "g-".to_owned(),
@@ -341,7 +344,7 @@ fn a_listing_ends_whatever_ids_others_choose() {
     let mut after_ask = None;
     for _ in 0..4 {
         let page = Page { limit: 1, after };
-        let listed = ours.does(view::Grants {
+        let listed = ours.does(view::ListGrants {
             direction: None,
             peer: None,
             page,
@@ -352,7 +355,7 @@ fn a_listing_ends_whatever_ids_others_choose() {
 
         grants += listed.items.len();
         after = listed.next;
-        let listed = ours.does(view::Asks {
+        let listed = ours.does(view::ListAsks {
             direction: None,
             only_open: false,
             page: Page {
@@ -401,10 +404,10 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
     let with = peer.ours;
     let (payloads, noted, flights) = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
-        let next = log::own(tx, &relationship).unwrap().next;
+        let next = log::load_own(tx, &relationship).unwrap().next_sequence;
         let has = |sequence: &u64| {
             tx.has(&Key::entry(
-                relationship.id.scope(relationship.my_log),
+                relationship.id.scope(relationship.my_first_log),
                 *sequence,
                 EntryPart::Payload,
             ))
@@ -417,7 +420,7 @@ fn a_reader_that_fetches_nothing_fills_neither_the_disk_nor_the_grants_row() {
             .unacknowledged
             .len();
         let flights = tx
-            .scan_raw(&Key::flights_of(relationship.my_log), None, 9_999)
+            .scan_raw(&Key::flights_of(relationship.my_first_log), None, 9_999)
             .unwrap()
             .len();
         ((1..next).filter(has).count(), noted, flights)
@@ -543,10 +546,10 @@ fn a_field_that_is_read_without_end_does_not_fill_the_logs_and_all_of_its_use_is
     let told = |ours: &mut Ours| {
         ours.sees(|tx| {
             let relationship = Relationship::load(tx, with).unwrap();
-            let log = relationship.my_log;
-            let next = log::own(tx, &relationship).unwrap().next;
+            let log = relationship.my_first_log;
+            let next = log::load_own(tx, &relationship).unwrap().next_sequence;
             let bodies = (1..next)
-                .filter_map(|sequence| kinds::kept_body(tx, &relationship, log, sequence).unwrap());
+                .filter_map(|sequence| kinds::load_body(tx, &relationship, log, sequence).unwrap());
             let reports = bodies
                 .filter(|(_, body)| matches!(body, Body::Used(_)))
                 .count();
@@ -666,7 +669,7 @@ fn lends_for_a_minute(ours: &mut Ours, peer: &Peer) -> GrantId {
     })
     .unwrap();
     let id = peer.ours;
-    ours.sees(|tx| Grant::open_with(tx, id).unwrap()[0].id)
+    ours.sees(|tx| Grant::load_open_with(tx, id).unwrap()[0].id)
 }
 
 #[test]
@@ -706,7 +709,7 @@ fn a_holder_that_drops_what_ended_before_we_looked_at_the_clock_is_heard() {
     ours.works();
     let id = peer.ours;
     let purge = ours.sees(|tx| Grant::find(tx, id, grant).unwrap().unwrap().purge);
-    assert_eq!(purge, Purge::Confirmed);
+    assert_eq!(purge, PurgeState::Confirmed);
 }
 
 #[test]
@@ -728,7 +731,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
     let records = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
         let rows =
-            crate::record::chunk(tx, &Kind::parse("transaction").unwrap(), None, 600).unwrap();
+            crate::record::scan_kind(tx, &Kind::parse("transaction").unwrap(), None, 600).unwrap();
         [&rows[0], &rows[599]].map(|row| {
             let path = row.path();
             (relationship.pseudonym(&path), path)
@@ -757,8 +760,8 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
 
     let ready = ours.sees(|tx| {
         let relationship = Relationship::load(tx, with).unwrap();
-        let log = relationship.my_log;
-        let next = log::own(tx, &relationship).unwrap().next;
+        let log = relationship.my_first_log;
+        let next = log::load_own(tx, &relationship).unwrap().next_sequence;
         let here = (1..next).filter(|sequence| {
             tx.has(&Key::entry(
                 peer.ours.scope(log),
@@ -769,7 +772,7 @@ fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
         });
 
         let served = here.filter_map(|sequence| {
-            match kinds::kept_body(tx, &relationship, log, sequence).unwrap() {
+            match kinds::load_body(tx, &relationship, log, sequence).unwrap() {
                 Some((_, Body::Served(served))) => served.record,
                 _ => None,
             }

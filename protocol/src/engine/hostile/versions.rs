@@ -20,7 +20,7 @@ use crate::{
 fn with(body: &Body, extra: &impl Extra) -> Body {
     Body::Unknown {
         kind: body.kind(),
-        bytes: Extras::of(Some(extra)).behind(body.encode()),
+        bytes: Extras::from_option(Some(extra)).append_to(body.encode()),
     }
 }
 
@@ -41,7 +41,7 @@ fn written(ours: &mut Ours, peer: &Peer) -> Vec<Body> {
     let row = relationship(ours, peer);
     ours.sees(|tx| {
         (2..)
-            .map_while(|at| Some(kinds::kept_body(tx, &row, row.my_log, at).unwrap()?.1))
+            .map_while(|at| Some(kinds::load_body(tx, &row, row.my_first_log, at).unwrap()?.1))
             .collect()
     })
 }
@@ -50,7 +50,7 @@ fn problem(ours: &mut Ours) -> Option<&'static str> {
     let Ok(Some(peers)) = ours.does(command::Peers {}) else {
         panic!("peers")
     };
-    peers[0].concerns.first().map(|concern| concern.line().0)
+    peers[0].concerns.first().map(|concern| concern.message().0)
 }
 
 fn greetings(ours: &Ours) -> Vec<&str> {
@@ -91,7 +91,7 @@ fn a_new_kind_extra_and_case_are_kept_answered_and_acted_upon_once_after_the_upd
     assert_eq!(reads(&mut ours, &peer).unwrap(), "version 1");
     assert_eq!(
         written(&mut ours, &peer)[3..],
-        [Body::Speaks(Body::spoken())]
+        [Body::Speaks(Body::supported_kinds())]
     );
     assert_eq!(problem(&mut ours), Some("concern-newer"));
 
@@ -105,13 +105,13 @@ fn a_new_kind_extra_and_case_are_kept_answered_and_acted_upon_once_after_the_upd
 fn a_new_kind_extra_or_case_is_sent_only_once_the_peer_reads_it() {
     let news = [
         (Body::Greeted(Greeted::Waved), Extras::default()),
-        (granted(id()).0, Extras::of(Some(&Condition))),
+        (granted(id()).0, Extras::from_option(Some(&Condition))),
         (Body::Greeted(Greeted::Bowed), Extras::default()),
     ];
     let sent = |ours: &mut Ours, peer: &Peer| {
         let row = relationship(ours, peer);
         news.each_ref().map(|(body, extras)| {
-            match ours.sees(|tx| log::append_with(tx, &row, body, extras, None)) {
+            match ours.sees(|tx| log::append_with_extras(tx, &row, body, extras, None)) {
                 Err(StepError::Refused(Refusal::PeerTooOld { .. })) => false,
                 other => other.map(|_| true).unwrap(),
             }
@@ -127,7 +127,7 @@ fn a_new_kind_extra_or_case_is_sent_only_once_the_peer_reads_it() {
 
     for (release, expected) in [(0, [false; 3]), (1, [true, true, false]), (2, [true; 3])] {
         RELEASE.set(release);
-        let list = Body::Speaks(Body::spoken());
+        let list = Body::Speaks(Body::supported_kinds());
         RELEASE.set(2);
         peer.claims(&mut ours, &list, None).unwrap();
         assert_eq!(sent(&mut ours, &peer), expected);
@@ -215,7 +215,7 @@ fn what_ended_while_it_was_unreadable_leaves_no_keys_and_does_not_come_back() {
 
         update(&mut ours, &mut peer, 1);
         assert!(
-            ours.sees(|tx| Grant::open_with(tx, peer.ours).unwrap().is_empty()),
+            ours.sees(|tx| Grant::load_open_with(tx, peer.ours).unwrap().is_empty()),
             "{end:?}"
         );
     }
@@ -261,7 +261,12 @@ fn what_turns_out_malformed_or_outdated_after_the_update_is_dropped_alone() {
 fn a_flood_of_unreadable_entries_fills_neither_the_backlog_nor_our_log() {
     let (mut ours, mut peer) = one(PeerState::Paired);
     let waiting = |ours: &mut Ours, peer: &Peer| {
-        ours.sees(|tx| Backlog::of(tx, peer.ours).unwrap().entries.len())
+        ours.sees(|tx| {
+            Backlog::load_or_default(tx, peer.ours)
+                .unwrap()
+                .entries
+                .len()
+        })
     };
     for _ in 0..BACKLOG_MAX + 3 {
         peer.claims(&mut ours, &Body::Greeted(Greeted::Waved), None)
@@ -314,7 +319,7 @@ fn notices_reach_the_person_also_after_the_end() {
     );
     assert_eq!(problem(&mut ours), Some("concern-older"));
 
-    peer.claims(&mut ours, &Body::Speaks(Body::spoken()), None)
+    peer.claims(&mut ours, &Body::Speaks(Body::supported_kinds()), None)
         .unwrap();
     assert_eq!(problem(&mut ours), None);
 }
@@ -338,7 +343,7 @@ fn a_domain_proof_is_kept_only_if_it_was_signed_for_this_side_of_this_relationsh
             signature: Vec::new(),
         };
         proof.signature = signer
-            .sign(DomainProof::SIGNED_AS, &proof.statement(&tag, role))
+            .sign(DomainProof::SIGNATURE_DOMAIN, &proof.statement(&tag, role))
             .to_vec();
         let accepted = AcceptedTerms(vec!["SD-BASE".to_owned()]);
         let profile = with(
@@ -372,7 +377,10 @@ fn the_terms_of_an_ask_and_the_notes_of_a_report_are_kept() {
     )
     .unwrap();
     assert_eq!(
-        ours.sees(|tx| crate::sharing::ask::Ask::all(tx).unwrap().remove(0).terms),
+        ours.sees(|tx| crate::sharing::ask::Ask::load_all(tx)
+            .unwrap()
+            .remove(0)
+            .terms),
         Some(terms)
     );
 
@@ -406,7 +414,7 @@ fn the_terms_of_an_ask_and_the_notes_of_a_report_are_kept() {
     )
     .unwrap();
     let used = ours
-        .does(view::Used {
+        .does(view::ListUses {
             peer: None,
             since: None,
             page: Page::ALL,

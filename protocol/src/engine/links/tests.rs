@@ -157,7 +157,7 @@ fn a_request_that_was_lost_with_a_connection_does_not_cut_off_the_peer_that_is_b
     let (mut ours, mut peers) = Ours::with(Side::Inviter, &["one"], PeerState::Paired);
     let step = ours.takes(Event::Command {
         ticket: Ticket(2),
-        command: command::Sync { peer: None }.erase(),
+        command: command::Sync { peer: None }.into_any(),
     });
     let lost = ours.sends(step);
     assert_eq!(lost.len(), 1);
@@ -198,7 +198,7 @@ fn unheard() -> (Ours, RelationshipId) {
         relationship.their_profile.addresses = vec!["/ip4/192.0.2.1/tcp/4001".to_owned()];
         let told = relationship.their_profile.clone();
         relationship.confirm(tx, told);
-        tx.put(&Key::waiting(id), &PeerRef(id));
+        tx.put(&Key::peer_to_dial(id), &PeerRef(id));
     });
     (ours, id)
 }

@@ -7,21 +7,21 @@ use crate::{
     model::{
         codec::Coded,
         id::GrantId,
-        limits::{DEVICE_DETAIL_MAX_BYTES, DEVICE_LOANS_MAX_BYTES, SELECTORS_MAX},
+        limits::{DEVICE_DETAIL_MAX_BYTES, DEVICE_GRANTS_MAX_BYTES, SELECTORS_MAX},
         path::{FieldPath, Selector},
         purpose::Purpose,
         time::Timestamp,
     },
-    peer::{case::Case, petname::is_petname, relationship::Relationship},
+    peer::{case::Case, petname::is_valid_petname, relationship::Relationship},
     record,
-    sharing::{grant::Grant, status::Evidence},
+    sharing::{grant::Grant, status::DeliveryEvidence},
     step::{
         command::{Delivery, NodeKind},
         store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
-    wire::extras::{UndeliveredLoan, WithinLimits},
+    wire::extras::{UndeliveredGrant, WithinLimits},
 };
 
 /// The fields of `contact/me` that are shown. The list is fixed, so that nothing sensitive is
@@ -49,13 +49,13 @@ pub struct DeviceState {
     /// Those of [`DETAILS`] that have a value, in that order.
     pub details: Vec<Detail>,
     /// Its grants, the newest first.
-    pub loans: Vec<Loan>,
+    pub loans: Vec<ListedGrant>,
     /// How many older grants did not fit.
     pub unlisted: u32,
 }
 
 impl Coded for DeviceState {
-    const MAX_BYTES: usize = DEVICE_LOANS_MAX_BYTES + 2 * DETAILS.len() * DEVICE_DETAIL_MAX_BYTES;
+    const MAX_BYTES: usize = DEVICE_GRANTS_MAX_BYTES + 2 * DETAILS.len() * DEVICE_DETAIL_MAX_BYTES;
 }
 
 /// One of [`DETAILS`].
@@ -71,7 +71,7 @@ pub struct Detail {
 
 /// A grant of that device that is active, or whose end has not reached its holder.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Loan {
+pub struct ListedGrant {
     /// Its id.
     pub grant: GrantId,
     /// The holder's name on that device.
@@ -84,28 +84,31 @@ pub struct Loan {
     pub until: Option<Timestamp>,
 }
 
-impl Coded for Loan {}
+impl Coded for ListedGrant {}
 
 impl DeviceState {
     /// Builds the state of this device, and lists which of its grants have not reached their
     /// holders.
-    pub(super) fn ours(tx: &Tx<'_>) -> StoreResult<(Self, Vec<UndeliveredLoan>)> {
+    pub(super) fn load_own(tx: &Tx<'_>) -> StoreResult<(Self, Vec<UndeliveredGrant>)> {
         let mut state = Self {
-            details: details(tx)?,
+            details: load_details(tx)?,
             ..Self::default()
         };
         let mut undelivered = Vec::new();
         let mut size_bytes = 0;
-        for (holder, grant) in untold(tx)?.into_iter().chain(lent(tx)?) {
-            let evidence = Evidence::of(tx, &holder)?;
+        for (holder, grant) in undelivered_revocations(tx)?
+            .into_iter()
+            .chain(active_grants(tx)?)
+        {
+            let evidence = DeliveryEvidence::load(tx, &holder)?;
             let is_revoked = grant.ended.is_some();
             // What was revoked stays listed for as long as the holder may read it.
-            let is_end_undelivered = evidence.is_untold(&grant, tx.wall());
+            let is_end_undelivered = evidence.is_end_undelivered(&grant, tx.wall());
             let shown = grant
                 .selectors
                 .iter()
-                .filter(|lent| lent.taken_back.is_none() || (is_end_undelivered && !lent.purged));
-            let listed = Loan {
+                .filter(|lent| lent.revoked_at.is_none() || (is_end_undelivered && !lent.purged));
+            let listed = ListedGrant {
                 grant: grant.id,
                 peer: holder.petname,
                 selectors: shown.map(|lent| lent.selector.clone()).collect(),
@@ -113,16 +116,16 @@ impl DeviceState {
                 until: grant.not_after,
             };
 
-            size_bytes += listed.encoded_bytes();
-            if size_bytes > DEVICE_LOANS_MAX_BYTES {
+            size_bytes += listed.encoded_len();
+            if size_bytes > DEVICE_GRANTS_MAX_BYTES {
                 state.unlisted += 1;
                 continue;
             }
             state.loans.push(listed);
 
-            let delivery = evidence.of_grant(tx, &grant)?;
+            let delivery = evidence.grant_delivery(tx, &grant)?;
             if delivery < Delivery::Delivered {
-                undelivered.push(UndeliveredLoan {
+                undelivered.push(UndeliveredGrant {
                     grant: grant.id,
                     is_taken_back: is_revoked,
                     is_kept: delivery == Delivery::Kept,
@@ -142,10 +145,9 @@ impl WithinLimits for DeviceState {
                 && detail.value.len() <= DEVICE_DETAIL_MAX_BYTES
         };
         self.details.iter().all(is_valid)
-            && self
-                .loans
-                .iter()
-                .all(|listed| is_petname(&listed.peer) && listed.selectors.len() <= SELECTORS_MAX)
+            && self.loans.iter().all(|listed| {
+                is_valid_petname(&listed.peer) && listed.selectors.len() <= SELECTORS_MAX
+            })
     }
 }
 
@@ -164,10 +166,10 @@ impl Detail {
 }
 
 /// Loads our own details, without those that are too long to send.
-pub(super) fn details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
+pub(super) fn load_details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
     let mut details = Vec::new();
     for field in DETAILS {
-        let Some(present) = record::present(tx, &Detail::path_of(field))? else {
+        let Some(present) = record::current_value(tx, &Detail::path_of(field))? else {
             continue;
         };
 
@@ -185,9 +187,9 @@ pub(super) fn details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
 
 /// Our active grants with their holders, newest first. Those to assistants belong to this computer
 /// alone.
-pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
+pub(super) fn active_grants(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
     let mut grants = Vec::new();
-    for grant in Grant::all_open(tx)? {
+    for grant in Grant::load_all_open(tx)? {
         if !grant.is_lending(tx.wall()) {
             continue;
         }
@@ -203,13 +205,13 @@ pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
 }
 
 /// Our revoked grants whose end has not reached their holders.
-fn untold(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
+fn undelivered_revocations(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
     let mut grants = Vec::new();
-    for key in tx.keys(&Key::table(Table::Recalls))? {
+    for key in tx.scan_keys(&Key::table(Table::Recalls))? {
         let id = key.relationship_id();
-        let evidence = Evidence::of(tx, &Relationship::load(tx, id)?)?;
-        for grant in Grant::with(tx, id)? {
-            if grant.ended.is_some() && evidence.is_untold(&grant, tx.wall()) {
+        let evidence = DeliveryEvidence::load(tx, &Relationship::load(tx, id)?)?;
+        for grant in Grant::load_all_with(tx, id)? {
+            if grant.ended.is_some() && evidence.is_end_undelivered(&grant, tx.wall()) {
                 grants.push((Relationship::load(tx, id)?, grant));
             }
         }

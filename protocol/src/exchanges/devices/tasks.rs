@@ -3,7 +3,7 @@
 
 use allod_crypto::{Zeroizing, sha256};
 
-use super::{Detail, DeviceEntry, DeviceRow, DeviceState, LinkState, Loan};
+use super::{Detail, DeviceEntry, DeviceRow, DeviceState, LinkState, ListedGrant};
 use crate::{
     model::{
         codec::Coded,
@@ -13,7 +13,8 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        about, arrival::Arrival, capabilities::unless_too_old, log, relationship::Relationship,
+        arrival::Arrival, capabilities::ignore_peer_too_old, log, relationship::Relationship,
+        subject,
     },
     record,
     step::{
@@ -23,33 +24,33 @@ use crate::{
         task::Task,
         tx::{StepResult, Tx},
     },
-    wire::extras::{Extras, UndeliveredLoans},
+    wire::extras::{Extras, UndeliveredGrants},
 };
 
 /// Marks the peer with this name as a device. It must come before our person confirms the six
 /// words.
 #[derive(Debug)]
-pub struct Mark(pub String);
+pub struct MarkDevice(pub String);
 
-impl Task for Mark {
+impl Task for MarkDevice {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let peer = Relationship::named(tx, &self.0)?;
-        if DeviceRow::of(tx, peer.id)?.is_some() {
+        let peer = Relationship::resolve(tx, &self.0)?;
+        if DeviceRow::find(tx, peer.id)?.is_some() {
             return Ok(());
         }
 
-        let are_persons = peer.their_profile.kind == NodeKind::Person && !about::is_companys(tx)?;
+        let are_persons = peer.their_profile.kind == NodeKind::Person && !subject::is_company(tx)?;
         // Nobody compares the words of a counter code or of a chosen offer.
         let Arrival {
             by_code, by_offer, ..
-        } = Arrival::of(tx, peer.id)?;
+        } = Arrival::load_or_default(tx, peer.id)?;
         if !are_persons || by_code.is_some() || by_offer.is_some() || peer.confirmed_here {
             return Err(Refusal::NotADevice {}.into());
         }
 
-        let devices = DeviceRow::all(tx)?;
+        let devices = DeviceRow::load_all(tx)?;
         let open_count = devices
             .iter()
             .filter(|(other, _)| other.state != PeerState::Closed)
@@ -72,31 +73,31 @@ impl Task for Mark {
 /// The output is the relationships whose link a restore or a conflict has ended. The caller closes
 /// them.
 #[derive(Debug)]
-pub struct Tend;
+pub struct SyncDevices;
 
-impl Task for Tend {
+impl Task for SyncDevices {
     type Output = Vec<RelationshipId>;
     const AWAITS_DELIVERY: bool = false;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<RelationshipId>> {
         let mut ended = Vec::new();
-        for (peer, mut row) in DeviceRow::all(tx)? {
+        for (peer, mut row) in DeviceRow::load_all(tx)? {
             if peer.state != PeerState::Closed {
                 row.follow_removals(tx, peer.id)?;
             }
-            match row.state(tx, &peer)? {
+            match row.link_state(tx, &peer)? {
                 LinkState::Blocked if peer.state != PeerState::Closed => ended.push(peer.id),
                 LinkState::Blocked => {
                     // By then the leases of a device that is no longer opened have run out.
                     let outdated = row
-                        .theirs
+                        .their_state
                         .take_if(|(_, at)| tx.wall().since(*at) > LEASE_MAX);
                     if outdated.is_some() {
                         row.save_shredding(tx, peer.id)?;
                     }
                 }
-                state @ (LinkState::Waiting | LinkState::Linked) if peer.gets_values() => {
-                    tell(tx, &peer, row, state)?
+                state @ (LinkState::Waiting | LinkState::Linked) if peer.may_receive_values() => {
+                    send_updates(tx, &peer, row, state)?
                 }
                 _ => {}
             }
@@ -106,18 +107,18 @@ impl Task for Tend {
 }
 
 /// Sends our mark if it has not been sent, and our state to a linked device if it has changed.
-fn tell(
+fn send_updates(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     mut row: DeviceRow,
     state: LinkState,
 ) -> StepResult<()> {
-    if !row.has_told_mark {
+    if !row.has_sent_mark {
         // A device with an older release stays waiting until it is updated.
-        if unless_too_old(log::append(tx, peer, &DeviceEntry::Marked, None))?.is_none() {
+        if ignore_peer_too_old(log::append(tx, peer, &DeviceEntry::Marked, None))?.is_none() {
             return Ok(());
         }
-        row.has_told_mark = true;
+        row.has_sent_mark = true;
         tx.put(&Key::device(peer.id), &row);
     }
 
@@ -125,21 +126,21 @@ fn tell(
         return Ok(());
     }
 
-    let (own_state, undelivered) = DeviceState::ours(tx)?;
+    let (own_state, undelivered) = DeviceState::load_own(tx)?;
     let payload = Zeroizing::new(own_state.encode());
     let extras = if undelivered.is_empty() {
         Extras::default()
     } else {
-        Extras::default().with(&UndeliveredLoans(undelivered))
+        Extras::default().with(&UndeliveredGrants(undelivered))
     };
-    let digest = sha256(&[&payload, &extras.behind(Vec::new())]);
+    let digest = sha256(&[&payload, &extras.append_to(Vec::new())]);
     if row.sent.is_some_and(|(sent, _)| sent == digest) {
         return Ok(());
     }
 
-    row.withdraw(tx, peer);
-    let appended = log::append_with(tx, peer, &DeviceEntry::State, &extras, Some(&payload));
-    row.sent = unless_too_old(appended)?.map(|sequence| (digest, sequence));
+    row.drop_sent_state(tx, peer);
+    let appended = log::append_with_extras(tx, peer, &DeviceEntry::State, &extras, Some(&payload));
+    row.sent = ignore_peer_too_old(appended)?.map(|sequence| (digest, sequence));
     tx.put(&Key::device(peer.id), &row);
     Ok(())
 }
@@ -158,7 +159,7 @@ pub struct DeviceView {
     /// When we were last in contact with it.
     pub last_seen: Option<Timestamp>,
     /// Its grants that their holders may still read.
-    pub loans: Vec<DeviceLoan>,
+    pub grants: Vec<DeviceGrant>,
     /// How many of its grants did not fit in its list.
     pub unlisted: u32,
     /// Its details that we lack, or that differ and were written later there, each with our value.
@@ -167,50 +168,50 @@ pub struct DeviceView {
 
 /// A grant of another device.
 #[derive(Debug)]
-pub struct DeviceLoan {
+pub struct DeviceGrant {
     /// The grant, as the device lists it.
-    pub loan: Loan,
+    pub grant: ListedGrant,
     /// Whether we have asked the device to revoke it.
     pub is_requested: bool,
     /// Whether the device has revoked it. That has not reached the holder yet.
-    pub is_taken_back: bool,
+    pub is_revoked: bool,
     /// How far the grant or its end had come when the device last reported.
     pub delivery: Delivery,
 }
 
 impl DeviceRow {
     /// Adds what we know about its revocation and delivery to a grant that the device lists.
-    fn grant_view(&self, listed: Loan) -> DeviceLoan {
+    fn grant_view(&self, listed: ListedGrant) -> DeviceGrant {
         let undelivered = self
             .undelivered
             .iter()
             .find(|undelivered| undelivered.grant == listed.grant);
-        DeviceLoan {
+        DeviceGrant {
             is_requested: self.requested.contains(&listed.grant),
-            is_taken_back: undelivered.is_some_and(|undelivered| undelivered.is_taken_back),
+            is_revoked: undelivered.is_some_and(|undelivered| undelivered.is_taken_back),
             delivery: match undelivered {
                 Some(undelivered) if undelivered.is_kept => Delivery::Kept,
                 Some(_) => Delivery::Queued,
                 None => Delivery::Delivered,
             },
-            loan: listed,
+            grant: listed,
         }
     }
 }
 
 /// Lists the devices, with the blocked ones.
 #[derive(Debug)]
-pub struct List;
+pub struct ListDevices;
 
-impl Task for List {
+impl Task for ListDevices {
     type Output = Vec<DeviceView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<DeviceView>> {
         let mut views = Vec::new();
-        for (peer, mut row) in DeviceRow::all(tx)? {
-            let state = row.state(tx, &peer)?;
-            let last_seen = log::theirs(tx, &peer)?.last_contact();
-            let (their_state, received_at) = row.theirs.take().unzip();
+        for (peer, mut row) in DeviceRow::load_all(tx)? {
+            let state = row.link_state(tx, &peer)?;
+            let last_seen = log::load_peer(tx, &peer)?.last_contact();
+            let (their_state, received_at) = row.their_state.take().unzip();
             let their_state = their_state.unwrap_or_default();
 
             let mut grants = their_state.loans;
@@ -222,13 +223,13 @@ impl Task for List {
                 state,
                 is_blocked_here: row.is_blocked_here,
                 last_seen: last_seen.max(received_at),
-                loans: grants
+                grants: grants
                     .into_iter()
                     .map(|listed| row.grant_view(listed))
                     .collect(),
                 unlisted: their_state.unlisted,
                 newer: if state == LinkState::Linked {
-                    newer(tx, their_state.details)?
+                    newer_details(tx, their_state.details)?
                 } else {
                     Vec::new()
                 },
@@ -240,10 +241,10 @@ impl Task for List {
 
 /// Those of a device's details that we lack, or that differ and were written later there, each with
 /// our value.
-fn newer(tx: &Tx<'_>, details: Vec<Detail>) -> StoreResult<Vec<(Detail, Option<String>)>> {
+fn newer_details(tx: &Tx<'_>, details: Vec<Detail>) -> StoreResult<Vec<(Detail, Option<String>)>> {
     let mut newer = Vec::new();
     for detail in details {
-        let Some(own) = record::present(tx, &detail.path())? else {
+        let Some(own) = record::current_value(tx, &detail.path())? else {
             newer.push((detail, None));
             continue;
         };
@@ -259,22 +260,22 @@ fn newer(tx: &Tx<'_>, details: Vec<Detail>) -> StoreResult<Vec<(Detail, Option<S
 /// Asks the linked device that lists the grant with this id to revoke it. The output is that
 /// device's name.
 #[derive(Debug)]
-pub struct AskToTakeBack(pub String);
+pub struct RequestRevocation(pub String);
 
-impl Task for AskToTakeBack {
+impl Task for RequestRevocation {
     type Output = String;
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<String> {
-        for (peer, mut row) in DeviceRow::all(tx)? {
+        for (peer, mut row) in DeviceRow::load_all(tx)? {
             let mut listed = row
-                .theirs
+                .their_state
                 .iter()
                 .flat_map(|(state, _)| &state.loans)
                 .map(|loan| loan.grant);
             let grant = listed.find(|grant| grant.to_string() == self.0 || grant.long() == self.0);
             if let Some(grant) = grant
-                && row.state(tx, &peer)? == LinkState::Linked
+                && row.link_state(tx, &peer)? == LinkState::Linked
             {
                 log::append(tx, &peer, &DeviceEntry::TakeBack { grant }, None)?;
                 if !row.requested.contains(&grant) {

@@ -6,13 +6,13 @@ use allod_crypto::{XWingSecret, pairing::Invitation};
 
 use super::{
     entries::Chosen,
-    own::{Audience, OwnOffer, Shop},
+    own::{Audience, OwnOffer, SellerRow},
 };
 use crate::{
-    model::{market::first_half, path::Selector},
+    model::{market::truncate_hash, path::Selector},
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         relationship::Relationship,
         watch_event,
     },
@@ -38,16 +38,16 @@ use crate::{
 /// An invitation with an address is refused, since anybody could make us dial into our own network
 /// with it.
 pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> StoreResult<Option<Invitation>> {
-    let Some((receiver, _)) = Shop::of(tx)?.secrets else {
+    let Some((receiver, _)) = SellerRow::load_or_default(tx)?.secrets else {
         return Ok(None);
     };
-    let Ok(Post::Choice(envelope)) = Post::read(post) else {
+    let Ok(Post::Choice(envelope)) = Post::decode(post) else {
         return Ok(None);
     };
     let Some(choice) = Choice::open(&envelope, XWingSecret::from_bytes(receiver.bytes())) else {
         return Ok(None);
     };
-    let Some(own) = OwnOffer::posted_as(tx, first_half(choice.offer).into())? else {
+    let Some(own) = OwnOffer::find_by_post_id(tx, truncate_hash(choice.offer).into())? else {
         return Ok(None);
     };
 
@@ -60,10 +60,10 @@ pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> StoreResult<Option<Invita
 }
 
 /// Finds the offer that a choice names, by its own id or by that of its post.
-fn chosen(tx: &Tx<'_>, body: &Chosen) -> StoreResult<Option<OwnOffer>> {
+fn find_chosen_offer(tx: &Tx<'_>, body: &Chosen) -> StoreResult<Option<OwnOffer>> {
     match OwnOffer::find(tx, body.offer)? {
         Some(own) => Ok(Some(own)),
-        None => OwnOffer::posted_as(tx, body.offer),
+        None => OwnOffer::find_by_post_id(tx, body.offer),
     }
 }
 
@@ -73,8 +73,10 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
     const ASK_INTERVAL: Duration = Duration::from_secs(86_400);
 
     let mut selectors: Vec<_> = offer.asks.iter().cloned().map(Selector::Field).collect();
-    let named =
-        recipients::of_selectors(&recipients::ours(tx, offer.purpose.as_str())?, &selectors);
+    let named = recipients::narrow_to_selectors(
+        &recipients::load_for_purpose(tx, offer.purpose.as_str())?,
+        &selectors,
+    );
     selectors.retain(|selector| {
         named
             .iter()
@@ -87,13 +89,13 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
     };
     if named.is_empty()
         || peer.state != PeerState::Paired
-        || Ask::with(tx, peer.id)?.iter().any(is_repeated)
+        || Ask::load_all_with(tx, peer.id)?.iter().any(is_repeated)
     {
         return Ok(());
     }
 
     let until = Some(tx.wall().after(Duration::from_secs(offer.keeps_s)));
-    let mode = Mode::usual_for(&selectors);
+    let mode = Mode::default_for(&selectors);
     let purpose = offer.purpose.clone();
     let lending = Lending {
         peer: peer.petname.clone(),
@@ -104,7 +106,9 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
         terms: None,
     };
 
-    match tx.attempt(|tx| ask::ask(tx, peer, &lending, &[], Some(offer.name.as_str()), None)) {
+    match tx
+        .with_savepoint(|tx| ask::create(tx, peer, &lending, &[], Some(offer.name.as_str()), None))
+    {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
         Err(error) => Err(error),
@@ -113,15 +117,17 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
 
 impl EntryHandler for Chosen {
     type Row = ();
-    const LINES: Lines = &[("log-chosen", &[]), ("log-choice-ended", &[])];
+    const LINES: LogMessages = &[("log-chosen", &[]), ("log-choice-ended", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let is_open_to_peer = |own: &OwnOffer| match own.audience {
             Audience::Peer { relationship, .. } => relationship == peer.id,
             Audience::Everybody | Audience::Stranger { .. } => true,
         };
-        Ok(chosen(tx, self)?.filter(is_open_to_peer).map(drop))
+        Ok(find_chosen_offer(tx, self)?
+            .filter(is_open_to_peer)
+            .map(drop))
     }
 
     /// A choice that crossed the offer's end is noted too, since the customer's grant may follow.
@@ -132,21 +138,21 @@ impl EntryHandler for Chosen {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let Some(own) = chosen(tx, entry.body())? else {
+        let Some(own) = find_chosen_offer(tx, entry.body())? else {
             return Ok(());
         };
 
-        let key = own.choosers_key().and(peer.id.as_bytes());
+        let key = own.choosers_key().join(peer.id.as_bytes());
         if !entry.body().stands {
             if tx.has(&key)? {
                 tx.delete(&key);
-                watch_event::of_case(tx, peer, "offer_unchosen", own.id);
+                watch_event::emit_for_case(tx, peer, "offer_unchosen", own.id);
             }
-            return Ok(promised::forget(tx, peer.id)?);
+            return Ok(promised::delete(tx, peer.id)?);
         }
         if !tx.has(&key)? {
             tx.put(&key, &tx.wall());
-            watch_event::of_case(tx, peer, "offer_chosen", own.id);
+            watch_event::emit_for_case(tx, peer, "offer_chosen", own.id);
         }
         if own.ending(tx.wall()).is_some() {
             return Ok(());
@@ -157,7 +163,7 @@ impl EntryHandler for Chosen {
             .offer
             .terms
             .iter()
-            .filter_map(|code| sets::ready(code))
+            .filter_map(|code| sets::predefined(code))
             .map(|set| set.clauses)
             .collect();
         if let Audience::Peer { terms, .. } = own.audience {
@@ -166,7 +172,7 @@ impl EntryHandler for Chosen {
         promised::promise(tx, peer, texts)
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(if self.stands {
             "log-chosen"
         } else {

@@ -6,21 +6,21 @@ use crate::{
     model::{
         codec::Coded,
         limits::WISH_BYTES,
-        market::{Area, Category, ComputedAnswer, IntentId, OfferId},
+        market::{Area, Category, ComputedAnswer, OfferId, WishId},
         value::Scalar,
     },
-    sharing::clauses::{Text, fits},
+    sharing::clauses::{TermsText, is_within_limits},
     wire::{
         extras::{Clause, WithinLimits},
         offer::Offer,
     },
 };
 
-/// A person asks a company for a quote. Its payload is a [`Told`].
+/// A person asks a company for a quote. Its payload is a [`WishPayload`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Wished {
     /// It is drawn for this company alone.
-    pub wish: IntentId,
+    pub wish: WishId,
     /// What kind of thing is wanted.
     pub category: Category,
     /// Where it is wanted.
@@ -34,14 +34,14 @@ pub struct Wished {
 /// What a wish reveals about its owner. It is a payload, so that it is in no log once the wish has
 /// ended.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct Told {
+pub struct WishPayload {
     /// The computed answers that the person chose to reveal, with their values.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
     /// The person's own description of the wish.
     pub says: String,
 }
 
-impl Coded for Told {
+impl Coded for WishPayload {
     const MAX_BYTES: usize = WISH_BYTES;
 }
 
@@ -49,7 +49,7 @@ impl Coded for Told {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WishEnded {
     /// The id under which this company knows the wish.
-    pub wish: IntentId,
+    pub wish: WishId,
 }
 
 /// The categories in which a person wants a company's standing offers from now on, in strictly
@@ -66,7 +66,7 @@ pub struct Offered {
     /// The company's id for it.
     pub id: OfferId,
     /// The wish that it answers, if it is a quote.
-    pub wish: Option<IntentId>,
+    pub wish: Option<WishId>,
     /// Whether the company signs that wish's terms when the quote is chosen.
     pub takes_wish_terms: bool,
     /// What is offered.
@@ -91,7 +91,7 @@ pub struct Chosen {
 
 impl WithinLimits for Wished {
     fn is_within_limits(&self) -> bool {
-        fits(&Text {
+        is_within_limits(&TermsText {
             salt: [0; 16],
             clauses: self.terms.clone(),
         })

@@ -27,13 +27,12 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        about,
-        capabilities::unless_too_old,
-        case::{Case, Shelf},
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        capabilities::ignore_peer_too_old,
+        case::{Case, CaseTable},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
-        watch_event,
+        subject, watch_event,
     },
     step::{
         command::PeerState,
@@ -43,13 +42,13 @@ use crate::{
         task::Task,
         tx::{StepResult, Tx},
     },
-    wire::statement::Open,
+    wire::statement::OpenCase,
 };
 
 /// A relationship has one following at most, and this is its id.
-const ONLY: OfferId = OfferId::from_bytes([0; 16]);
+const FOLLOWING_ID: OfferId = OfferId::from_bytes([0; 16]);
 /// The followers of one step. Each costs a few signatures.
-const AT_ONCE: usize = 50;
+const FOLLOWERS_PER_STEP: usize = 50;
 /// How many changes of mind a day are answered at once. Each small entry can cost the company all
 /// its offers.
 const CHANGES_MAX: u8 = 8;
@@ -63,7 +62,7 @@ pub struct Following {
     /// Empty only at a company, which retains the row for a day after the customer stopped.
     pub(crate) categories: Vec<Category>,
     /// At the company: the offers that the customer was sent.
-    has: Vec<(OfferId, Category)>,
+    sent_offers: Vec<(OfferId, Category)>,
     /// At the company: how often the customer changed their mind, and when that is forgotten.
     changes: Option<(u8, Timestamp)>,
 }
@@ -71,8 +70,8 @@ pub struct Following {
 impl Coded for Following {}
 
 /// The prefix of the standing offers that we have received from a company.
-fn held_key(peer: RelationshipId) -> Key {
-    Key::table(Table::FollowedOffers).and(peer.as_bytes())
+fn received_offers_key(peer: RelationshipId) -> Key {
+    Key::table(Table::FollowedOffers).join(peer.as_bytes())
 }
 
 impl Following {
@@ -90,18 +89,18 @@ impl Following {
             relationship,
             is_ours: false,
             categories: Vec::new(),
-            has: Vec::new(),
+            sent_offers: Vec::new(),
             changes: None,
         }
     }
 
     /// Notifies a company of what we follow from now on, and drops its other offers.
-    pub(crate) fn set(
+    pub(crate) fn set_categories(
         tx: &mut Tx<'_>,
         peer: &Relationship,
         categories: Vec<Category>,
     ) -> StepResult<()> {
-        let row = Self::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Self::outgoing(peer.id));
+        let row = Self::find(tx, peer.id, FOLLOWING_ID)?.unwrap_or_else(|| Self::outgoing(peer.id));
         if !row.is_ours || row.categories == categories {
             return Ok(());
         }
@@ -112,12 +111,12 @@ impl Following {
         let appended = log::append(tx, peer, &body, None);
         if categories.is_empty() {
             // A company must not keep the user following by claiming that it can't read this.
-            unless_too_old(appended)?;
+            ignore_peer_too_old(appended)?;
         } else {
             appended?;
         }
 
-        for (key, held) in tx.scan_all::<Offered>(&held_key(peer.id))? {
+        for (key, held) in tx.scan_all::<Offered>(&received_offers_key(peer.id))? {
             if !categories.contains(&held.offer.category) {
                 tx.delete(&key);
             }
@@ -131,12 +130,13 @@ impl Following {
     }
 
     /// The standing offers that we hold of one company or of all, without those that have expired.
-    pub(crate) fn offers(
+    pub(crate) fn received_offers(
         tx: &Tx<'_>,
         company: Option<RelationshipId>,
     ) -> StoreResult<Vec<(RelationshipId, Offered)>> {
-        let rows =
-            tx.scan_all::<Offered>(&company.map_or(Key::table(Table::FollowedOffers), held_key))?;
+        let rows = tx.scan_all::<Offered>(
+            &company.map_or(Key::table(Table::FollowedOffers), received_offers_key),
+        )?;
         let valid = rows
             .into_iter()
             .filter(|(_, held)| tx.wall() < held.offer.until);
@@ -146,19 +146,19 @@ impl Following {
     }
 
     fn row_key(peer: RelationshipId) -> Key {
-        Self::prefix(Shelf::Open)
-            .and(peer.as_bytes())
-            .and(ONLY.as_bytes())
+        Self::key_prefix(CaseTable::Open)
+            .join(peer.as_bytes())
+            .join(FOLLOWING_ID.as_bytes())
     }
 
     /// Deletes the row, and the offers that were received under it.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         tx.delete(&Self::row_key(self.relationship));
-        tx.delete_all(&held_key(self.relationship))
+        tx.delete_all(&received_offers_key(self.relationship))
     }
 
     /// Sends a follower what they lack of these offers, and withdraws the others.
-    fn tell(
+    fn sync_follower(
         mut self,
         tx: &mut Tx<'_>,
         peer: &Relationship,
@@ -178,19 +178,23 @@ impl Following {
 
         if self.is_ours
             || changes_too_often
-            || offer_ids == self.has
+            || offer_ids == self.sent_offers
             || !matches!(peer.state, PeerState::Paired | PeerState::Restored)
         {
             return Ok(());
         }
 
-        for (offer, _) in self.has.iter().filter(|sent| !offer_ids.contains(sent)) {
-            unless_too_old(log::append(tx, peer, &Withdrawn { offer: *offer }, None))?;
+        for (offer, _) in self
+            .sent_offers
+            .iter()
+            .filter(|sent| !offer_ids.contains(sent))
+        {
+            ignore_peer_too_old(log::append(tx, peer, &Withdrawn { offer: *offer }, None))?;
         }
 
         for own in offers
             .iter()
-            .filter(|own| self.has.iter().all(|(id, _)| *id != own.id))
+            .filter(|own| self.sent_offers.iter().all(|(id, _)| *id != own.id))
         {
             let body = Offered {
                 id: own.id,
@@ -198,10 +202,10 @@ impl Following {
                 takes_wish_terms: false,
                 offer: own.offer.clone(),
             };
-            unless_too_old(log::append(tx, peer, &body, None))?;
+            ignore_peer_too_old(log::append(tx, peer, &body, None))?;
         }
 
-        self.has = offer_ids;
+        self.sent_offers = offer_ids;
         self.save(tx);
         Ok(())
     }
@@ -209,37 +213,39 @@ impl Following {
 
 /// Brings one peer up to date, if it follows us.
 pub(crate) fn catch_up(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let Some(row) = Following::find(tx, peer.id, ONLY)?.filter(|row| !row.is_ours) else {
+    let Some(row) = Following::find(tx, peer.id, FOLLOWING_ID)?.filter(|row| !row.is_ours) else {
         return Ok(());
     };
-    let standing = OwnOffer::standing(tx)?;
-    row.tell(tx, peer, &standing)
+    let standing = OwnOffer::load_standing(tx)?;
+    row.sync_follower(tx, peer, &standing)
 }
 
 /// Starts or restarts the job that updates all followers.
-pub(super) fn plan(tx: &mut Tx<'_>) {
+pub(super) fn schedule_follower_sync(tx: &mut Tx<'_>) {
     tx.put(
         &Key::job([Table::Offers.byte(); 16]),
-        &Job::TellFollowers { after: None },
+        &Job::NotifyFollowers { after: None },
     );
     tx.note_job();
 }
 
 /// Brings some followers up to date. Returns the last of them, or `None` if there were no more.
-pub(crate) fn tell_followers(
+pub(crate) fn sync_followers_step(
     tx: &mut Tx<'_>,
     after: Option<RelationshipId>,
 ) -> StepResult<Option<RelationshipId>> {
-    let standing = OwnOffer::standing(tx)?;
+    let standing = OwnOffer::load_standing(tx)?;
     let after = after.map(Following::row_key);
     let mut last = None;
-    for (_, row) in
-        tx.scan::<Following>(&Following::prefix(Shelf::Open), after.as_ref(), AT_ONCE)?
-    {
+    for (_, row) in tx.scan::<Following>(
+        &Following::key_prefix(CaseTable::Open),
+        after.as_ref(),
+        FOLLOWERS_PER_STEP,
+    )? {
         let peer = Relationship::load(tx, row.relationship)?;
-        row.tell(tx, &peer, &standing)?;
+        row.sync_follower(tx, &peer, &standing)?;
         last = Some(peer.id);
-        let (_, written_bytes) = tx.written();
+        let (_, written_bytes) = tx.write_totals();
         if written_bytes > STEP_MAX_BYTES / 2 {
             break;
         }
@@ -248,17 +254,17 @@ pub(crate) fn tell_followers(
 }
 
 /// Whether a peer has acknowledged every entry of ours.
-pub(super) fn has_all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    log::own(tx, peer).map(|own| !own.is_ahead())
+pub(super) fn has_acknowledged_all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    log::load_own(tx, peer).map(|own| !own.has_unacknowledged())
 }
 
 /// Who follows a company's offers, in numbers.
 #[derive(Clone, Debug, Default)]
-pub struct Followers {
+pub struct FollowerCounts {
     /// How many follow any category.
-    pub all: u64,
+    pub total: u64,
     /// How many follow each category.
-    pub of: BTreeMap<Category, u64>,
+    pub by_category: BTreeMap<Category, u64>,
     /// The standing offers that some follower is known to have.
     pub received: BTreeSet<OfferId>,
     /// The standing offers that were sent to some follower, and whose withdrawal was not.
@@ -272,26 +278,31 @@ pub struct Followers {
 pub struct CountFollowers;
 
 impl Task for CountFollowers {
-    type Output = Followers;
+    type Output = FollowerCounts;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Followers> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<FollowerCounts> {
         const COUNTED_MAX: usize = 10_000;
         /// The followers whose logs are looked at. All further ones count as behind.
         const CHECKED_MAX: u64 = 500;
-        let mut counts = Followers::default();
-        for (_, row) in tx.scan::<Following>(&Following::prefix(Shelf::Open), None, COUNTED_MAX)? {
+        let mut counts = FollowerCounts::default();
+        for (_, row) in
+            tx.scan::<Following>(&Following::key_prefix(CaseTable::Open), None, COUNTED_MAX)?
+        {
             if row.is_ours || row.categories.is_empty() {
                 continue;
             }
 
-            counts.all += 1;
+            counts.total += 1;
             for category in &row.categories {
-                *counts.of.entry(*category).or_default() += 1;
+                *counts.by_category.entry(*category).or_default() += 1;
             }
-            counts.sent.extend(row.has.iter().map(|(id, _)| id));
-            if counts.all <= CHECKED_MAX && has_all(tx, &Relationship::load(tx, row.relationship)?)?
+            counts.sent.extend(row.sent_offers.iter().map(|(id, _)| id));
+            if counts.total <= CHECKED_MAX
+                && has_acknowledged_all(tx, &Relationship::load(tx, row.relationship)?)?
             {
-                counts.received.extend(row.has.iter().map(|(id, _)| id));
+                counts
+                    .received
+                    .extend(row.sent_offers.iter().map(|(id, _)| id));
             } else {
                 counts.behind.extend(row.categories);
             }
@@ -303,14 +314,14 @@ impl Task for CountFollowers {
 impl Case for Following {
     type Id = OfferId;
     const TYPE: u16 = 8;
-    const OUTLIVES: bool = false;
+    const OUTLIVES_RELATIONSHIP: bool = false;
 
     fn key(&self) -> (RelationshipId, OfferId) {
-        (self.relationship, ONLY)
+        (self.relationship, FOLLOWING_ID)
     }
 
     /// People see no id of it.
-    fn show_as(&mut self, _: OfferId) {}
+    fn set_shown_id(&mut self, _: OfferId) {}
 
     fn is_ours(&self) -> bool {
         self.is_ours
@@ -324,11 +335,11 @@ impl Case for Following {
         Refusal::NoSuchOffer { id: id.to_owned() }
     }
 
-    fn due(&self) -> Option<Timestamp> {
+    fn deadline(&self) -> Option<Timestamp> {
         self.changes.map(|(_, until)| until)
     }
 
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.categories.is_empty() {
             return Ok(self.remove(tx)?);
         }
@@ -340,7 +351,7 @@ impl Case for Following {
         catch_up(tx, peer)
     }
 
-    fn state(&self) -> Vec<(u16, u32)> {
+    fn stated_state(&self) -> Vec<(u16, u32)> {
         self.categories
             .iter()
             .map(|category| (*category as u16, 0))
@@ -349,7 +360,12 @@ impl Case for Following {
 
     /// Both sides start again from the user's list. A restored user retains only what the company
     /// still lists, since they may have stopped following since the backup.
-    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn reconcile(
+        self,
+        theirs: Option<&OpenCase>,
+        peer: &Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         let is_listed = |category: &Category| {
             theirs.is_some_and(|open| open.state.contains(&(*category as u16, 0)))
         };
@@ -361,7 +377,7 @@ impl Case for Following {
         if peer.state == PeerState::Closed {
             Ok(())
         } else {
-            Self::set(tx, peer, categories)
+            Self::set_categories(tx, peer, categories)
         }
     }
 
@@ -372,13 +388,13 @@ impl Case for Following {
 
 impl EntryHandler for Followed {
     type Row = Following;
-    const LINES: Lines = &[("log-followed", &[]), ("log-unfollowed", &[])];
+    const LINES: LogMessages = &[("log-followed", &[]), ("log-unfollowed", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Following>> {
-        let row =
-            Following::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Following::incoming(peer.id));
-        Ok(about::is_companys(tx)?.then_some(row))
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Following>> {
+        let row = Following::find(tx, peer.id, FOLLOWING_ID)?
+            .unwrap_or_else(|| Following::incoming(peer.id));
+        Ok(subject::is_company(tx)?.then_some(row))
     }
 
     fn apply(
@@ -389,7 +405,7 @@ impl EntryHandler for Followed {
     ) -> StepResult<()> {
         row.categories.clone_from(&entry.body().categories);
         // The customer's node has dropped the others itself.
-        row.has
+        row.sent_offers
             .retain(|(_, category)| row.categories.contains(category));
         let (count, until) = row.changes.unwrap_or((0, tx.wall().after(DAY)));
         row.changes = Some((count.saturating_add(1), until));
@@ -397,7 +413,7 @@ impl EntryHandler for Followed {
         catch_up(tx, peer)
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(if self.categories.is_empty() {
             "log-unfollowed"
         } else {
@@ -409,11 +425,11 @@ impl EntryHandler for Followed {
 impl EntryHandler for Offered {
     /// The wish that it answers.
     type Row = Option<PeerWish>;
-    const LINES: Lines = &[("log-offered", &["name"]), ("log-quoted", &["name"])];
+    const LINES: LogMessages = &[("log-offered", &["name"]), ("log-quoted", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     /// Only what the user asked for is accepted.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let category = self.offer.category;
         if let Some(id) = self.wish {
             let accepts_quote = |wish: &PeerWish| {
@@ -428,10 +444,10 @@ impl EntryHandler for Offered {
                 .map(Some));
         }
 
-        let follows = Following::find(tx, peer.id, ONLY)?
+        let follows = Following::find(tx, peer.id, FOLLOWING_ID)?
             .is_some_and(|row| row.is_ours && row.categories.contains(&category));
         let is_accepted =
-            follows && tx.count_up_to(&held_key(peer.id), STANDING_MAX)? < STANDING_MAX;
+            follows && tx.count_up_to(&received_offers_key(peer.id), STANDING_MAX)? < STANDING_MAX;
         Ok(is_accepted.then_some(None))
     }
 
@@ -447,16 +463,16 @@ impl EntryHandler for Offered {
                 wish.save(tx);
             }
             None => tx.put(
-                &held_key(peer.id).and(entry.body().id.as_bytes()),
+                &received_offers_key(peer.id).join(entry.body().id.as_bytes()),
                 entry.body(),
             ),
         }
 
-        watch_event::of_peer(tx, peer, "offer");
+        watch_event::emit_for_peer(tx, peer, "offer");
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let line = match self.wish {
             Some(_) => LogLine::new("log-quoted"),
             None => LogLine::new("log-offered"),
@@ -468,17 +484,17 @@ impl EntryHandler for Offered {
 impl EntryHandler for Withdrawn {
     /// The wish whose quote it is.
     type Row = Option<PeerWish>;
-    const LINES: Lines = &[("log-offer-withdrawn", &[])];
+    const LINES: LogMessages = &[("log-offer-withdrawn", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
-        if tx.has(&held_key(peer.id).and(self.offer.as_bytes()))? {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
+        if tx.has(&received_offers_key(peer.id).join(self.offer.as_bytes()))? {
             return Ok(Some(None));
         }
         let has_quote = |wish: &PeerWish| {
             wish.is_ours() && wish.quotes.iter().any(|quote| quote.id == self.offer)
         };
-        Ok(PeerWish::open_with(tx, peer.id)?
+        Ok(PeerWish::load_open_with(tx, peer.id)?
             .into_iter()
             .find(has_quote)
             .map(Some))
@@ -496,9 +512,9 @@ impl EntryHandler for Withdrawn {
                 wish.quotes.retain(|quote| quote.id != id);
                 wish.save(tx);
             }
-            None => tx.delete(&held_key(peer.id).and(id.as_bytes())),
+            None => tx.delete(&received_offers_key(peer.id).join(id.as_bytes())),
         }
-        watch_event::of_peer(tx, peer, "offer_withdrawn");
+        watch_event::emit_for_peer(tx, peer, "offer_withdrawn");
         Ok(())
     }
 }

@@ -9,11 +9,11 @@ use crate::{
         codec::Coded,
         id::RelationshipId,
         limits::{CLOCK_AHEAD_MAX, STEP_WRITES_MAX},
-        market::{Area, BoxName, Category, IntentId, MarketUrl, OfferId},
+        market::{Area, BoxName, Category, MarketUrl, OfferId, WishId},
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, domain::Claim},
+    peer::{domain::DomainClaim, subject},
     sharing::clauses::sets,
     step::{
         deadline::{Deadline, OFFER},
@@ -32,11 +32,11 @@ use crate::{
 /// The most standing offers of one company. All of them go to a new follower in one step.
 pub const STANDING_MAX: usize = 50;
 /// The most offers and quotes that are stored.
-const KEPT_MAX: u64 = 100_000;
+const STORED_MAX: u64 = 100_000;
 /// How long an offer is retained after its end.
-const KEPT: Duration = Duration::from_secs(7 * 86_400);
+const RETENTION: Duration = Duration::from_secs(7 * 86_400);
 /// How much longer it is retained if somebody chose it.
-const KEPT_IF_CHOSEN: Duration = Duration::from_secs(366 * 86_400);
+const RETENTION_IF_CHOSEN: Duration = Duration::from_secs(366 * 86_400);
 
 /// Why an offer can no longer be chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,13 +67,13 @@ pub(super) struct OwnOffer {
     pub(super) audience: Audience,
     pub(super) ended: Option<Ending>,
     /// When it is removed unless somebody chose it.
-    kept_until: Timestamp,
+    retained_until: Timestamp,
     /// The ids of its signed forms, by which strangers choose it.
     pub(super) post_ids: Vec<OfferId>,
     /// Its newest signed form.
-    pub(super) signed: Option<Signed>,
+    pub(super) signed: Option<Signing>,
     /// Its post, or its withdrawal.
-    pub(super) outgoing: Option<Outgoing>,
+    pub(super) outgoing: Option<OutgoingPost>,
 }
 
 impl Coded for OwnOffer {}
@@ -83,12 +83,12 @@ impl Coded for OwnOffer {}
 pub(super) enum Audience {
     Everybody,
     Stranger {
-        wish: IntentId,
+        wish: WishId,
     },
     Peer {
         relationship: RelationshipId,
-        wish: IntentId,
-        shown: IntentId,
+        wish: WishId,
+        shown: WishId,
         /// The wish's terms, if the quote takes them.
         terms: Option<Vec<Clause>>,
     },
@@ -96,25 +96,25 @@ pub(super) enum Audience {
 
 /// When and for what a standing offer was signed.
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct Signed {
+pub(super) struct Signing {
     pub(super) issued: Timestamp,
-    pub(super) by: Claim,
+    pub(super) by: DomainClaim,
     pub(super) markets: Vec<MarketUrl>,
 }
 
 /// A signed post, and where it has to go.
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct Outgoing {
+pub(super) struct OutgoingPost {
     #[serde(with = "serde_bytes")]
     pub(super) post: Vec<u8>,
     /// After this no market takes it.
     pub(super) until: Timestamp,
-    pub(super) places: Vec<Place>,
+    pub(super) destinations: Vec<Destination>,
 }
 
 /// A board or box at one market, and whether it has the post.
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct Place {
+pub(super) struct Destination {
     pub(super) market: MarketUrl,
     pub(super) to: Target,
     pub(super) is_posted: bool,
@@ -122,26 +122,26 @@ pub(super) struct Place {
 
 /// The row of a company that has made an offer.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(super) struct Shop {
+pub(super) struct SellerRow {
     pub(super) standing: Vec<OfferId>,
     /// The X-Wing key that choices are sealed to, and the seed of their boxes.
     pub(super) secrets: Option<(StoredKey, StoredKey)>,
     last_issued: Timestamp,
-    kept: u64,
+    stored_count: u64,
 }
 
-impl Coded for Shop {}
+impl Coded for SellerRow {}
 
-impl Shop {
-    pub(super) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+impl SellerRow {
+    pub(super) fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("shop"))?.unwrap_or_default())
     }
 
-    pub(super) fn change<T>(
+    pub(super) fn update<T>(
         tx: &mut Tx<'_>,
         change: impl FnOnce(&mut Self) -> T,
     ) -> StoreResult<T> {
-        let mut shop = Self::of(tx)?;
+        let mut shop = Self::load_or_default(tx)?;
         let output = change(&mut shop);
         tx.put(&Key::meta("shop"), &shop);
         Ok(output)
@@ -149,9 +149,9 @@ impl Shop {
 
     /// The present time, but later than any that was issued before, since the later of two offers
     /// counts.
-    pub(super) fn issue(tx: &mut Tx<'_>) -> StoreResult<Timestamp> {
+    pub(super) fn next_issue_time(tx: &mut Tx<'_>) -> StoreResult<Timestamp> {
         let now = tx.wall();
-        Self::change(tx, |shop| {
+        Self::update(tx, |shop| {
             // A clock that once ran far ahead must not date all later offers.
             let next = shop.last_issued.after(Duration::from_millis(1));
             shop.last_issued = if next.since(now) > CLOCK_AHEAD_MAX {
@@ -166,7 +166,7 @@ impl Shop {
 
 /// The indexes. A row holds the id of an offer, except among the choosers.
 #[derive(Clone, Copy)]
-pub(super) enum Index {
+pub(super) enum OfferIndex {
     /// The id of a signed form, to the offer's own.
     Posts,
     /// An offer and a person who chose it, to the time.
@@ -179,7 +179,7 @@ pub(super) enum Index {
     Issued,
 }
 
-impl Index {
+impl OfferIndex {
     pub(super) fn key(self) -> Key {
         Key::bucket_prefix(Table::OfferIndex, self as u8)
     }
@@ -189,26 +189,26 @@ impl Coded for OfferId {}
 impl Coded for Timestamp {}
 
 fn issued_key(at: Timestamp) -> Key {
-    Index::Issued
+    OfferIndex::Issued
         .key()
-        .and(&(u64::MAX - at.as_millis()).to_be_bytes())
+        .join(&(u64::MAX - at.as_millis()).to_be_bytes())
 }
 
 impl OwnOffer {
     /// Validates an offer and enters it in the indexes. It is retained at least as long as its
     /// wish, which it counts for.
-    pub(super) fn new(
+    pub(super) fn create(
         tx: &mut Tx<'_>,
         mut offer: Offer,
         audience: Audience,
         wish_until: Timestamp,
     ) -> StepResult<Self> {
-        about::require_company(tx)?;
+        subject::require_company(tx)?;
         if offer.terms.is_empty() {
             offer.terms = sets::announced(tx)?.unwrap_or_default().0;
         }
 
-        offer.issued = Shop::issue(tx)?;
+        offer.issued = SellerRow::next_issue_time(tx)?;
         if offer.until <= offer.issued {
             return Err(Refusal::BadEnd {}.into());
         }
@@ -227,16 +227,16 @@ impl OwnOffer {
             .into());
         }
 
-        if Shop::of(tx)?.kept >= KEPT_MAX {
-            return Err(Refusal::TooManyOffers { most: KEPT_MAX }.into());
+        if SellerRow::load_or_default(tx)?.stored_count >= STORED_MAX {
+            return Err(Refusal::TooManyOffers { most: STORED_MAX }.into());
         }
 
         let id = OfferId::random(tx.rng);
-        Ok(Self::enter(tx, id, offer, audience, wish_until)?)
+        Ok(Self::register(tx, id, offer, audience, wish_until)?)
     }
 
     /// Our row of a standing offer that another shard has checked and issued.
-    pub(super) fn adopted(tx: &mut Tx<'_>, id: OfferId, mut offer: Offer) -> StoreResult<Self> {
+    pub(super) fn adopt(tx: &mut Tx<'_>, id: OfferId, mut offer: Offer) -> StoreResult<Self> {
         if let Some(known) = Self::find(tx, id)? {
             return Ok(Self {
                 ended: None,
@@ -248,39 +248,39 @@ impl OwnOffer {
             offer.issued = offer.issued.after(Duration::from_millis(1));
         }
 
-        Shop::change(tx, |shop| {
+        SellerRow::update(tx, |shop| {
             shop.last_issued = shop.last_issued.max(offer.issued)
         })?;
-        Self::enter(tx, id, offer, Audience::Everybody, Timestamp::default())
+        Self::register(tx, id, offer, Audience::Everybody, Timestamp::default())
     }
 
     /// Counts and indexes a new offer, and schedules its expiry. The caller saves it.
-    fn enter(
+    fn register(
         tx: &mut Tx<'_>,
         id: OfferId,
         offer: Offer,
         audience: Audience,
         wish_until: Timestamp,
     ) -> StoreResult<Self> {
-        Shop::change(tx, |shop| shop.kept += 1)?;
-        let retained_until = offer.until.max(wish_until).after(KEPT);
+        SellerRow::update(tx, |shop| shop.stored_count += 1)?;
+        let retained_until = offer.until.max(wish_until).after(RETENTION);
         tx.put(&issued_key(offer.issued), &id);
         let own = Self {
             id,
             offer,
             audience,
             ended: None,
-            kept_until: retained_until,
+            retained_until,
             post_ids: Vec::new(),
             signed: None,
             outgoing: None,
         };
-        own.wake_at(tx, own.offer.until);
+        own.set_deadline(tx, own.offer.until);
         Ok(own)
     }
 
     fn key(id: OfferId) -> Key {
-        Key::table(Table::Offers).and(id.as_bytes())
+        Key::table(Table::Offers).join(id.as_bytes())
     }
 
     pub(super) fn find(tx: &Tx<'_>, id: OfferId) -> StoreResult<Option<Self>> {
@@ -288,21 +288,21 @@ impl OwnOffer {
     }
 
     /// Finds an offer by the id of a signed form of it.
-    pub(super) fn posted_as(tx: &Tx<'_>, id: OfferId) -> StoreResult<Option<Self>> {
-        match tx.get(&Index::Posts.key().and(id.as_bytes()))? {
+    pub(super) fn find_by_post_id(tx: &Tx<'_>, id: OfferId) -> StoreResult<Option<Self>> {
+        match tx.get(&OfferIndex::Posts.key().join(id.as_bytes()))? {
             Some(own_id) => Self::find(tx, own_id),
             None => Ok(None),
         }
     }
 
     /// Finds the one offer whose id has this prefix, and refuses if there is none or several.
-    pub(super) fn named(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
+    pub(super) fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
         let missing = || Refusal::NoSuchCase {
             id: id_prefix.to_owned(),
             verb: "offers".to_owned(),
         };
         let prefix =
-            Key::table(Table::Offers).and(&OfferId::beginning(id_prefix).ok_or_else(missing)?);
+            Key::table(Table::Offers).join(&OfferId::parse_prefix(id_prefix).ok_or_else(missing)?);
         let rows = tx.scan_raw(&prefix, None, STEP_WRITES_MAX)?;
         let mut ids: Vec<_> = rows
             .iter()
@@ -317,21 +317,21 @@ impl OwnOffer {
         }
     }
 
-    fn each(tx: &Tx<'_>, ids: impl IntoIterator<Item = OfferId>) -> StoreResult<Vec<Self>> {
+    fn load_many(tx: &Tx<'_>, ids: impl IntoIterator<Item = OfferId>) -> StoreResult<Vec<Self>> {
         ids.into_iter()
             .filter_map(|id| Self::find(tx, id).transpose())
             .collect()
     }
 
     /// The offers that the rows of an index name.
-    pub(super) fn indexed(
+    pub(super) fn load_from_index(
         tx: &Tx<'_>,
         prefix: &Key,
         after: Option<&Key>,
         limit: usize,
     ) -> StoreResult<Vec<Self>> {
         let rows = tx.scan::<OfferId>(prefix, after, limit)?;
-        Self::each(tx, rows.into_iter().map(|(_, id)| id))
+        Self::load_many(tx, rows.into_iter().map(|(_, id)| id))
     }
 
     /// Loads up to `limit` offers that were issued before `at`, newest first.
@@ -340,12 +340,17 @@ impl OwnOffer {
         at: Option<Timestamp>,
         limit: usize,
     ) -> StoreResult<Vec<Self>> {
-        Self::indexed(tx, &Index::Issued.key(), at.map(issued_key).as_ref(), limit)
+        Self::load_from_index(
+            tx,
+            &OfferIndex::Issued.key(),
+            at.map(issued_key).as_ref(),
+            limit,
+        )
     }
 
     /// Loads the standing offers that have not ended.
-    pub(super) fn standing(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        let mut offers = Self::each(tx, Shop::of(tx)?.standing)?;
+    pub(super) fn load_standing(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        let mut offers = Self::load_many(tx, SellerRow::load_or_default(tx)?.standing)?;
         offers.retain(|own| own.ending(tx.wall()).is_none());
         Ok(offers)
     }
@@ -353,8 +358,11 @@ impl OwnOffer {
     /// Stores it, and updates the index of offers with something to post.
     pub(super) fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Self::key(self.id), self);
-        let unposted = Index::Unposted.key().and(self.id.as_bytes());
-        let mut destinations = self.outgoing.iter().flat_map(|outgoing| &outgoing.places);
+        let unposted = OfferIndex::Unposted.key().join(self.id.as_bytes());
+        let mut destinations = self
+            .outgoing
+            .iter()
+            .flat_map(|outgoing| &outgoing.destinations);
         if destinations.any(|destination| !destination.is_posted) {
             tx.put(&unposted, &self.id);
         } else {
@@ -362,13 +370,13 @@ impl OwnOffer {
         }
     }
 
-    pub(super) fn wake_at(&self, tx: &mut Tx<'_>, at: Timestamp) {
-        Deadline::at_home(OFFER).set(tx, at, self.id);
+    pub(super) fn set_deadline(&self, tx: &mut Tx<'_>, at: Timestamp) {
+        Deadline::without_relationship(OFFER).schedule(tx, at, self.id);
     }
 
     /// Notes a signed form, by whose id it can be chosen from now on.
     pub(super) fn note_post(&mut self, tx: &mut Tx<'_>, id: OfferId) {
-        tx.put(&Index::Posts.key().and(id.as_bytes()), &self.id);
+        tx.put(&OfferIndex::Posts.key().join(id.as_bytes()), &self.id);
         self.post_ids.push(id);
     }
 
@@ -379,7 +387,7 @@ impl OwnOffer {
     }
 
     pub(super) fn choosers_key(&self) -> Key {
-        Index::Choosers.key().and(self.id.as_bytes())
+        OfferIndex::Choosers.key().join(self.id.as_bytes())
     }
 
     /// Loads up to `limit` of those who chose it, each with the time.
@@ -397,15 +405,15 @@ impl OwnOffer {
 
     /// Deletes it if its time has come, or else schedules that. Its choosers are deleted a few at a
     /// time.
-    pub(super) fn remove_in_time(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+    pub(super) fn remove_when_due(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_chosen = !self.chosen_by(tx, 1)?.is_empty();
         let at = if is_chosen {
-            self.kept_until.after(KEPT_IF_CHOSEN)
+            self.retained_until.after(RETENTION_IF_CHOSEN)
         } else {
-            self.kept_until
+            self.retained_until
         };
         if tx.wall() < at {
-            self.wake_at(tx, at);
+            self.set_deadline(tx, at);
             return Ok(());
         }
 
@@ -413,14 +421,14 @@ impl OwnOffer {
             for (key, _) in tx.scan_raw(&self.choosers_key(), None, 16)? {
                 tx.delete(&key);
             }
-            self.wake_at(tx, tx.wall().after(Duration::from_secs(1)));
+            self.set_deadline(tx, tx.wall().after(Duration::from_secs(1)));
             return Ok(());
         }
         self.remove(tx)
     }
 
     /// The quotes that were made to this customer.
-    pub(super) fn made_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Self>> {
+    pub(super) fn quotes_made_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Self>> {
         let mut quotes = Vec::new();
         let mut after = None;
         loop {
@@ -443,25 +451,27 @@ impl OwnOffer {
     /// Removes it for good, whether it has ended or not.
     pub(super) fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.remove(tx)?;
-        Job::reseal(tx, Self::key(self.id).bucket())
+        Job::schedule_reseal(tx, Self::key(self.id).bucket())
     }
 
     fn remove(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for id in &self.post_ids {
-            tx.delete(&Index::Posts.key().and(id.as_bytes()));
+            tx.delete(&OfferIndex::Posts.key().join(id.as_bytes()));
         }
         if let Audience::Stranger { wish } = self.audience {
             tx.delete(
-                &Index::Quotes
+                &OfferIndex::Quotes
                     .key()
-                    .and(wish.as_bytes())
-                    .and(self.id.as_bytes()),
+                    .join(wish.as_bytes())
+                    .join(self.id.as_bytes()),
             );
         }
 
-        tx.delete(&Index::Unposted.key().and(self.id.as_bytes()));
+        tx.delete(&OfferIndex::Unposted.key().join(self.id.as_bytes()));
         tx.delete(&issued_key(self.offer.issued));
         tx.delete(&Self::key(self.id));
-        Shop::change(tx, |shop| shop.kept = shop.kept.saturating_sub(1))
+        SellerRow::update(tx, |shop| {
+            shop.stored_count = shop.stored_count.saturating_sub(1)
+        })
     }
 }

@@ -5,23 +5,22 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::entries::{Offered, Told, WishEnded, Wished};
+use super::entries::{Offered, WishEnded, WishPayload, Wished};
 use crate::{
     model::{
         codec::Coded,
         id::{LogId, RelationshipId},
-        market::IntentId,
+        market::WishId,
         refusal::Refusal,
         time::Timestamp,
     },
     peer::{
-        about,
-        capabilities::unless_too_old,
-        case::{Case, Shelf},
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
+        capabilities::ignore_peer_too_old,
+        case::{Case, CaseTable},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogMessages},
         log,
         relationship::Relationship,
-        watch_event,
+        subject, watch_event,
     },
     step::{
         job::Job,
@@ -31,7 +30,7 @@ use crate::{
     wire::{
         extras::{Clause, WithinLimits},
         post::Need,
-        statement::Open,
+        statement::OpenCase,
     },
 };
 
@@ -40,14 +39,14 @@ const OPEN_MAX: usize = 16;
 /// A company retains the row a little past the last day, since its clock may be ahead.
 const GRACE: Duration = Duration::from_secs(86_400);
 /// The most rows that a company admits. It is more than [`OPEN_MAX`] because of [`GRACE`].
-const KEPT_MAX: usize = 3 * OPEN_MAX;
+const STORED_MAX: usize = 3 * OPEN_MAX;
 
 /// A wish at one connected company, as either side stores it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PeerWish {
     pub(crate) relationship: RelationshipId,
-    id: IntentId,
-    pub(super) shown: IntentId,
+    id: WishId,
+    pub(super) shown_id: WishId,
     /// Our entry that carried it, if we are the person.
     pub(crate) entry: Option<(LogId, u64)>,
     pub(super) at: Timestamp,
@@ -55,7 +54,7 @@ pub struct PeerWish {
     pub(crate) terms: Vec<Clause>,
     pub(crate) quotes: Vec<Offered>,
     /// How many quotes the company has made, withdrawn ones included.
-    pub(super) quoted: u8,
+    pub(super) quote_count: u8,
 }
 
 impl Coded for PeerWish {}
@@ -64,23 +63,17 @@ impl PeerWish {
     /// A wish's thirty days, the rest of its last one, and a day for a clock that is behind.
     pub(super) const LIFETIME_MAX: Duration = Duration::from_secs(32 * 86_400);
 
-    fn new(
-        peer: &Relationship,
-        id: IntentId,
-        at: Timestamp,
-        need: Need,
-        terms: Vec<Clause>,
-    ) -> Self {
+    fn new(peer: &Relationship, id: WishId, at: Timestamp, need: Need, terms: Vec<Clause>) -> Self {
         Self {
             relationship: peer.id,
             id,
-            shown: id,
+            shown_id: id,
             entry: None,
             at,
             need,
             terms,
             quotes: Vec::new(),
-            quoted: 0,
+            quote_count: 0,
         }
     }
 
@@ -90,8 +83,8 @@ impl PeerWish {
         peer: &Relationship,
         need: Need,
         terms: Vec<Clause>,
-    ) -> StepResult<IntentId> {
-        if Self::open_with(tx, peer.id)?.len() >= OPEN_MAX {
+    ) -> StepResult<WishId> {
+        if Self::load_open_with(tx, peer.id)?.len() >= OPEN_MAX {
             let peer = peer.petname.clone();
             let verb = "intent".to_owned();
             return Err(Refusal::TooManyCases {
@@ -102,7 +95,7 @@ impl PeerWish {
             .into());
         }
 
-        let id = IntentId::random(tx.rng);
+        let id = WishId::random(tx.rng);
         let Need {
             category,
             area,
@@ -117,20 +110,20 @@ impl PeerWish {
             last_day,
             terms: terms.clone(),
         };
-        let sequence = log::append(tx, peer, &body, Some(&Told { tells, says }.encode()))?;
-        let entry = Some((log::own(tx, peer)?.log, sequence));
+        let sequence = log::append(tx, peer, &body, Some(&WishPayload { tells, says }.encode()))?;
+        let entry = Some((log::load_own(tx, peer)?.log, sequence));
         Self {
             entry,
             ..Self::new(peer, id, tx.wall(), need, terms)
         }
-        .begin(tx)?;
+        .insert(tx)?;
         Ok(id)
     }
 
     /// Loads those of these wishes that are still open.
-    pub(crate) fn copies(
+    pub(crate) fn load_open(
         tx: &Tx<'_>,
-        ids: &[(RelationshipId, IntentId)],
+        ids: &[(RelationshipId, WishId)],
     ) -> StoreResult<Vec<Self>> {
         ids.iter()
             .filter_map(|(peer, id)| Self::find(tx, *peer, *id).transpose())
@@ -138,20 +131,20 @@ impl PeerWish {
     }
 
     /// Whether the payload of this entry of ours belongs to an open wish at this peer.
-    pub(crate) fn is_told_in(
+    pub(crate) fn is_open_wish_entry(
         tx: &Tx<'_>,
         peer: RelationshipId,
         entry: (LogId, u64),
     ) -> StoreResult<bool> {
-        Ok(Self::open_with(tx, peer)?
+        Ok(Self::load_open_with(tx, peer)?
             .iter()
             .any(|wish| wish.entry == Some(entry)))
     }
 
     /// Ends our wish, and notifies the company.
     pub(crate) fn end(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-        if peer.may_be_told() {
-            unless_too_old(log::append(tx, peer, &WishEnded { wish: self.id }, None))?;
+        if peer.may_notify() {
+            ignore_peer_too_old(log::append(tx, peer, &WishEnded { wish: self.id }, None))?;
         }
         Ok(self.remove(tx)?)
     }
@@ -159,16 +152,16 @@ impl PeerWish {
     /// Deletes the row. The wish's payload is no longer sent, and a company shreds it.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.drop_payload(tx);
-        let key = Self::prefix(Shelf::Open)
-            .and(self.relationship.as_bytes())
-            .and(self.id.as_bytes());
+        let key = Self::key_prefix(CaseTable::Open)
+            .join(self.relationship.as_bytes())
+            .join(self.id.as_bytes());
         tx.delete(&key);
-        tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
+        tx.delete(&Self::key_prefix(CaseTable::Ids).join(self.shown_id.as_bytes()));
         let has_no_payload = self.need.tells.is_empty() && self.need.says.is_empty();
         if self.is_ours() || has_no_payload {
             Ok(())
         } else {
-            Job::reseal(tx, key.bucket())
+            Job::schedule_reseal(tx, key.bucket())
         }
     }
 
@@ -180,17 +173,17 @@ impl PeerWish {
 }
 
 impl Case for PeerWish {
-    type Id = IntentId;
+    type Id = WishId;
     const TYPE: u16 = 7;
-    const OUTLIVES: bool = false;
-    const DUE_MOVES: bool = false;
+    const OUTLIVES_RELATIONSHIP: bool = false;
+    const DEADLINE_CAN_CHANGE: bool = false;
 
-    fn key(&self) -> (RelationshipId, IntentId) {
+    fn key(&self) -> (RelationshipId, WishId) {
         (self.relationship, self.id)
     }
 
-    fn show_as(&mut self, id: IntentId) {
-        self.shown = id;
+    fn set_shown_id(&mut self, id: WishId) {
+        self.shown_id = id;
     }
 
     fn is_ours(&self) -> bool {
@@ -208,7 +201,7 @@ impl Case for PeerWish {
         }
     }
 
-    fn due(&self) -> Option<Timestamp> {
+    fn deadline(&self) -> Option<Timestamp> {
         let until = self.need.until();
         Some(if self.is_ours() {
             until
@@ -217,7 +210,7 @@ impl Case for PeerWish {
         })
     }
 
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.is_ours() {
             self.end(tx, peer)
         } else {
@@ -225,16 +218,16 @@ impl Case for PeerWish {
         }
     }
 
-    fn state(&self) -> Vec<(u16, u32)> {
+    fn stated_state(&self) -> Vec<(u16, u32)> {
         Vec::new()
     }
 
     /// The company's quotes replace those that the user has. A wish that only one side knows ends:
     /// the user may have closed it since the backup, and a restored company gets nothing of theirs
     /// for some days.
-    fn resume(
+    fn reconcile(
         mut self,
-        theirs: Option<&Open>,
+        theirs: Option<&OpenCase>,
         peer: &Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
@@ -265,13 +258,13 @@ impl Case for PeerWish {
 
 impl EntryHandler for Wished {
     type Row = ();
-    const LINES: Lines = &[("log-wished", &[])];
+    const LINES: LogMessages = &[("log-wished", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        let open = PeerWish::open_with(tx, peer.id)?;
-        let is_new = open.len() < KEPT_MAX && open.iter().all(|wish| wish.id != self.wish);
-        Ok((is_new && about::is_companys(tx)?).then_some(()))
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
+        let open = PeerWish::load_open_with(tx, peer.id)?;
+        let is_new = open.len() < STORED_MAX && open.iter().all(|wish| wish.id != self.wish);
+        Ok((is_new && subject::is_company(tx)?).then_some(()))
     }
 
     fn apply(
@@ -289,9 +282,9 @@ impl EntryHandler for Wished {
         } = entry.body().clone();
 
         // It has no payload if it ended before it left.
-        let Told { tells, says } = match entry.payload() {
-            Some(payload) => Told::decode(payload).map_err(|_| Misbehaviour::Malformed)?,
-            None => Told::default(),
+        let WishPayload { tells, says } = match entry.payload() {
+            Some(payload) => WishPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?,
+            None => WishPayload::default(),
         };
         let need = Need {
             category,
@@ -305,18 +298,18 @@ impl EntryHandler for Wished {
         }
 
         let mut wish = PeerWish::new(peer, wish, tx.wall(), need, terms);
-        wish.begin(tx)?;
-        watch_event::of_case(tx, peer, "intent", wish.shown);
+        wish.insert(tx)?;
+        watch_event::emit_for_case(tx, peer, "intent", wish.shown_id);
         Ok(())
     }
 }
 
 impl EntryHandler for WishEnded {
     type Row = PeerWish;
-    const LINES: Lines = &[("log-wish-ended", &[])];
+    const LINES: LogMessages = &[("log-wish-ended", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<PeerWish>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<PeerWish>> {
         Ok(PeerWish::find(tx, peer.id, self.wish)?.filter(|wish| !wish.is_ours()))
     }
 
@@ -326,7 +319,7 @@ impl EntryHandler for WishEnded {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        watch_event::of_case(tx, peer, "intent_ended", wish.shown);
+        watch_event::emit_for_case(tx, peer, "intent_ended", wish.shown_id);
         Ok(wish.remove(tx)?)
     }
 }

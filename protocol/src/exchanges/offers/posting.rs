@@ -3,14 +3,14 @@
 use allod_crypto::{SecretKey, XWingSecret};
 use serde::Serialize;
 
-use super::own::{Index, Outgoing, OwnOffer, Place, Shop, Signed, Target};
+use super::own::{Destination, OfferIndex, OutgoingPost, OwnOffer, SellerRow, Signing, Target};
 use crate::{
     model::{
         market::{Area, BoxAddress, BoxSecret, MarketAccess, MarketUrl, OfferId},
         time::Timestamp,
     },
     peer::{
-        domain::{self, Claim, Ours},
+        domain::{self, DomainClaim, ManageDomain},
         markets::{self, Market},
     },
     step::{
@@ -23,7 +23,7 @@ use crate::{
     wire::{
         header::Hash,
         offer::Offer,
-        post::{Inbox, Post, Seller, SignedOffer, Withdrawal},
+        post::{Inbox, Post, SellerSignature, SignedOffer, Withdrawal},
     },
 };
 
@@ -37,44 +37,48 @@ const OFFERS_AT_ONCE: usize = 100;
 ///
 /// Of a company's shards only the first sells there, so that an offer is posted once and its
 /// choices have one reader.
-fn selling(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
-    let mut own_markets = markets::ours(tx)?;
-    let is_seller = shared::shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
+fn selling_markets(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
+    let mut own_markets = markets::load_ours(tx)?;
+    let is_seller = shared::load_shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
     own_markets.retain(|market| is_seller && !market.sells.is_empty());
     Ok(own_markets)
 }
 
 /// Signs with our domain's key, if we have one.
-pub(super) fn seller(
+pub(super) fn sign_as_seller(
     tx: &Tx<'_>,
     signed_as: &'static str,
     parts: &impl Serialize,
-) -> StoreResult<Option<Seller>> {
-    let signed = domain::sign(tx, signed_as, |domain| Seller::statement(domain, parts))?;
-    Ok(signed.map(|(Claim { domain, key }, signature)| Seller {
-        domain,
-        key,
-        signature,
-    }))
+) -> StoreResult<Option<SellerSignature>> {
+    let signed = domain::sign(tx, signed_as, |domain| {
+        SellerSignature::statement(domain, parts)
+    })?;
+    Ok(
+        signed.map(|(DomainClaim { domain, key }, signature)| SellerSignature {
+            domain,
+            key,
+            signature,
+        }),
+    )
 }
 
 /// Signs an offer with our inbox. `None` without a domain, or without a market at which we sell.
-pub(super) fn sign(
+pub(super) fn sign_offer(
     tx: &mut Tx<'_>,
     offer: Offer,
     wish: Option<Hash>,
 ) -> StoreResult<Option<SignedOffer>> {
-    let markets = selling(tx)?;
+    let markets = selling_markets(tx)?;
     if markets.is_empty() {
         return Ok(None);
     }
 
-    let mut random_key = || StoredKey::keep(&SecretKey::random(tx.rng));
+    let mut random_key = || StoredKey::from_key(&SecretKey::random(tx.rng));
     let new_secrets = (random_key(), random_key());
-    let inbox = Shop::change(tx, |shop| {
+    let inbox = SellerRow::update(tx, |shop| {
         let (receiver, seed) = shop.secrets.get_or_insert(new_secrets);
         let address = |market: Market| BoxAddress {
-            name: BoxSecret::at(&seed.key(), &market.url).name(),
+            name: BoxSecret::derive(&seed.key(), &market.url).name(),
             market: market.url,
         };
         let receiver = XWingSecret::from_bytes(receiver.bytes()).public().to_vec();
@@ -83,7 +87,7 @@ pub(super) fn sign(
             boxes: markets.into_iter().map(address).collect(),
         }
     })?;
-    let seller = seller(tx, SignedOffer::SIGNED_AS, &(&offer, &inbox, &wish))?;
+    let seller = sign_as_seller(tx, SignedOffer::SIGNATURE_DOMAIN, &(&offer, &inbox, &wish))?;
 
     Ok(seller.map(|seller| SignedOffer {
         offer,
@@ -94,7 +98,7 @@ pub(super) fn sign(
 }
 
 /// The countries of an offer's areas, sorted and without duplicates.
-fn countries(offer: &Offer) -> Vec<Area> {
+fn countries_of(offer: &Offer) -> Vec<Area> {
     let mut countries: Vec<Area> = offer.areas.iter().map(Area::country).collect();
     countries.sort();
     countries.dedup();
@@ -102,11 +106,15 @@ fn countries(offer: &Offer) -> Vec<Area> {
 }
 
 /// The offer's board in each of these countries, at each of these markets.
-fn places(markets: &[MarketUrl], offer: &Offer, countries: &[Area]) -> Vec<Place> {
+fn board_destinations(
+    markets: &[MarketUrl],
+    offer: &Offer,
+    countries: &[Area],
+) -> Vec<Destination> {
     let mut destinations = Vec::new();
     for market in markets {
         for country in countries {
-            destinations.push(Place {
+            destinations.push(Destination {
                 market: market.clone(),
                 to: Target::Board(offer.category, country.clone()),
                 is_posted: false,
@@ -122,14 +130,14 @@ pub(super) fn sign_standing(tx: &mut Tx<'_>, own: &mut OwnOffer) -> StoreResult<
     let issued = if own.post_ids.is_empty() {
         own.offer.issued
     } else {
-        Shop::issue(tx)?
+        SellerRow::next_issue_time(tx)?
     };
-    sign_as_issued(tx, own, issued)
+    sign_with_issue_time(tx, own, issued)
 }
 
 /// Replaces a standing offer's signed form by one that is issued at `issued`. It has none
 /// afterwards if we cannot sign.
-pub(super) fn sign_as_issued(
+pub(super) fn sign_with_issue_time(
     tx: &mut Tx<'_>,
     own: &mut OwnOffer,
     issued: Timestamp,
@@ -138,7 +146,7 @@ pub(super) fn sign_as_issued(
         issued,
         ..own.offer.clone()
     };
-    let signed = sign(tx, offer, None)?;
+    let signed = sign_offer(tx, offer, None)?;
     own.signed = None;
     own.outgoing = None;
     let Some(signed) = signed else { return Ok(()) };
@@ -149,21 +157,21 @@ pub(super) fn sign_as_issued(
         .iter()
         .map(|address| address.market.clone())
         .collect();
-    let by = Claim {
+    let by = DomainClaim {
         domain: signed.seller.domain.clone(),
         key: signed.seller.key,
     };
-    let destinations = places(&markets, &own.offer, &countries(&own.offer));
+    let destinations = board_destinations(&markets, &own.offer, &countries_of(&own.offer));
     own.note_post(tx, signed.id());
-    own.signed = Some(Signed {
+    own.signed = Some(Signing {
         issued,
         by,
         markets,
     });
-    own.outgoing = Some(Outgoing {
+    own.outgoing = Some(OutgoingPost {
         post: Post::Offer(Box::new(signed)).encode(),
         until: own.offer.until,
-        places: destinations,
+        destinations,
     });
     Ok(())
 }
@@ -176,7 +184,7 @@ pub(super) fn withdraw(
     next: Option<&OwnOffer>,
 ) -> StoreResult<()> {
     own.outgoing = None;
-    let Some(Signed {
+    let Some(Signing {
         issued: at,
         markets,
         ..
@@ -194,21 +202,21 @@ pub(super) fn withdraw(
     let successor = next.filter(|next| {
         next.signed.is_some() && next.offer.category == category && next.offer.until >= until
     });
-    let replaced = successor.map_or_else(Vec::new, |successor| countries(&successor.offer));
-    let countries: Vec<Area> = countries(&own.offer)
+    let replaced = successor.map_or_else(Vec::new, |successor| countries_of(&successor.offer));
+    let countries: Vec<Area> = countries_of(&own.offer)
         .into_iter()
         .filter(|country| !replaced.contains(country))
         .collect();
-    let seller = seller(
+    let seller = sign_as_seller(
         tx,
-        Withdrawal::SIGNED_AS,
+        Withdrawal::SIGNATURE_DOMAIN,
         &(&name, category, &countries, at, until),
     )?;
 
     if let Some(seller) = seller
         && !countries.is_empty()
     {
-        let destinations = places(&markets, &own.offer, &countries);
+        let destinations = board_destinations(&markets, &own.offer, &countries);
         let withdrawal = Withdrawal {
             name,
             category,
@@ -217,10 +225,10 @@ pub(super) fn withdraw(
             until,
             seller,
         };
-        own.outgoing = Some(Outgoing {
+        own.outgoing = Some(OutgoingPost {
             post: Post::Withdrawal(withdrawal).encode(),
             until,
-            places: destinations,
+            destinations,
         });
     }
     Ok(())
@@ -242,20 +250,27 @@ pub struct Posting {
 /// Lists what is to be posted, for up to a hundred offers after this one, and gives the next
 /// cursor. Standing offers are first signed anew if our domain or our markets have changed.
 #[derive(Debug, Default)]
-pub struct Postings(pub Option<OfferId>);
+pub struct ListPostings(pub Option<OfferId>);
 
-impl Task for Postings {
+impl Task for ListPostings {
     type Output = (Vec<Posting>, Option<OfferId>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         sign_outdated_standing(tx)?;
 
-        let own_markets = markets::ours(tx)?;
-        let after = self.0.map(|id| Index::Unposted.key().and(id.as_bytes()));
-        let page = OwnOffer::indexed(tx, &Index::Unposted.key(), after.as_ref(), OFFERS_AT_ONCE)?;
+        let own_markets = markets::load_ours(tx)?;
+        let after = self
+            .0
+            .map(|id| OfferIndex::Unposted.key().join(id.as_bytes()));
+        let page = OwnOffer::load_from_index(
+            tx,
+            &OfferIndex::Unposted.key(),
+            after.as_ref(),
+            OFFERS_AT_ONCE,
+        )?;
         let postings = page
             .iter()
-            .flat_map(|own| postings(tx, own, &own_markets))
+            .flat_map(|own| pending_postings(tx, own, &own_markets))
             .collect();
         Ok((postings, page.get(OFFERS_AT_ONCE - 1).map(|last| last.id)))
     }
@@ -263,14 +278,17 @@ impl Task for Postings {
 
 /// Signs the standing offers again whose signed form is not for our present domain and markets.
 fn sign_outdated_standing(tx: &mut Tx<'_>) -> StepResult<()> {
-    let claim = Ours::Show.run(tx)?;
-    let urls: Vec<MarketUrl> = selling(tx)?.into_iter().map(|market| market.url).collect();
+    let claim = ManageDomain::Show.run(tx)?;
+    let urls: Vec<MarketUrl> = selling_markets(tx)?
+        .into_iter()
+        .map(|market| market.url)
+        .collect();
     let expected = match &claim {
         Some(claim) if !urls.is_empty() => Some((claim, &urls)),
         _ => None,
     };
 
-    for mut own in OwnOffer::standing(tx)? {
+    for mut own in OwnOffer::load_standing(tx)? {
         let actual = own
             .signed
             .as_ref()
@@ -285,21 +303,21 @@ fn sign_outdated_standing(tx: &mut Tx<'_>) -> StepResult<()> {
 
 /// Lists what is to be posted for one offer.
 #[derive(Debug)]
-pub struct PostingsOf(pub OfferId);
+pub struct ListPostingsOf(pub OfferId);
 
-impl Task for PostingsOf {
+impl Task for ListPostingsOf {
     type Output = Vec<Posting>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Posting>> {
-        let own_markets = markets::ours(tx)?;
+        let own_markets = markets::load_ours(tx)?;
         Ok(OwnOffer::find(tx, self.0)?
-            .map(|own| postings(tx, &own, &own_markets))
+            .map(|own| pending_postings(tx, &own, &own_markets))
             .unwrap_or_default())
     }
 }
 
 /// What is still to be posted for one offer.
-fn postings(tx: &Tx<'_>, own: &OwnOffer, own_markets: &[Market]) -> Vec<Posting> {
+fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_markets: &[Market]) -> Vec<Posting> {
     let Some(outgoing) = own
         .outgoing
         .as_ref()
@@ -309,7 +327,7 @@ fn postings(tx: &Tx<'_>, own: &OwnOffer, own_markets: &[Market]) -> Vec<Posting>
     };
 
     let mut postings = Vec::new();
-    for destination in &outgoing.places {
+    for destination in &outgoing.destinations {
         // A quote goes to the markets that its wish names. A board of a market that was removed
         // gets nothing more.
         let is_quote = matches!(destination.to, Target::Box(_));
@@ -319,7 +337,7 @@ fn postings(tx: &Tx<'_>, own: &OwnOffer, own_markets: &[Market]) -> Vec<Posting>
         if !destination.is_posted && (is_quote || is_own_market) {
             postings.push(Posting {
                 offer: own.id,
-                market: markets::access(own_markets, &destination.market),
+                market: markets::access_for(own_markets, &destination.market),
                 to: destination.to.clone(),
                 post: outgoing.post.clone(),
             });
@@ -330,14 +348,14 @@ fn postings(tx: &Tx<'_>, own: &OwnOffer, own_markets: &[Market]) -> Vec<Posting>
 
 /// What a market answered to a posting. A report that comes too late changes nothing.
 #[derive(Debug)]
-pub enum Posted {
+pub enum RecordPostResult {
     /// The market has stored it.
     Stored(Posting),
     /// It will never take it, for example since the wish has ended. It is not tried there again.
     Refused(Posting),
 }
 
-impl Task for Posted {
+impl Task for RecordPostResult {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
@@ -353,17 +371,17 @@ impl Task for Posted {
             return Ok(());
         };
 
-        let is_target = |destination: &Place| {
+        let is_target = |destination: &Destination| {
             destination.market == posting.market.url && destination.to == posting.to
         };
         match self {
             Self::Stored(_) => {
-                for destination in &mut outgoing.places {
+                for destination in &mut outgoing.destinations {
                     destination.is_posted |= is_target(destination);
                 }
             }
             Self::Refused(_) => outgoing
-                .places
+                .destinations
                 .retain(|destination| !is_target(destination)),
         }
 
@@ -381,7 +399,7 @@ impl Task for PostAgain {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let mut offers = OwnOffer::standing(tx)?;
+        let mut offers = OwnOffer::load_standing(tx)?;
         offers.extend(OwnOffer::issued_before(tx, None, OFFERS_AT_ONCE)?);
 
         for mut own in offers {
@@ -389,7 +407,7 @@ impl Task for PostAgain {
             for destination in own
                 .outgoing
                 .iter_mut()
-                .flat_map(|outgoing| &mut outgoing.places)
+                .flat_map(|outgoing| &mut outgoing.destinations)
             {
                 if destination.market == self.0 && destination.is_posted {
                     destination.is_posted = false;
@@ -408,18 +426,18 @@ impl Task for PostAgain {
 /// Lists the boxes in which choices arrive: one at each market where we sell, and none before the
 /// first signed offer. They are to be opened before an offer is posted.
 #[derive(Debug)]
-pub struct ChoiceBoxes;
+pub struct ListChoiceBoxes;
 
-impl Task for ChoiceBoxes {
+impl Task for ListChoiceBoxes {
     type Output = Vec<(MarketAccess, BoxSecret)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let Some((_, seed)) = Shop::of(tx)?.secrets else {
+        let Some((_, seed)) = SellerRow::load_or_default(tx)?.secrets else {
             return Ok(Vec::new());
         };
-        Ok(selling(tx)?
+        Ok(selling_markets(tx)?
             .iter()
-            .map(|market| (market.access(), BoxSecret::at(&seed.key(), &market.url)))
+            .map(|market| (market.access(), BoxSecret::derive(&seed.key(), &market.url)))
             .collect())
     }
 }

@@ -1,21 +1,21 @@
 //! The wishes that a company can answer, and its quotes for them.
 
 use super::{
-    Offered, OwnView, PeerWish,
-    own::{Audience, Index, Outgoing, OwnOffer, Place, Target},
-    posting, to_views, view,
+    Offered, OwnOfferView, PeerWish,
+    own::{Audience, Destination, OfferIndex, OutgoingPost, OwnOffer, Target},
+    posting, to_view, to_views,
 };
 use crate::{
     model::{
         id::RelationshipId,
         limits::QUOTES_PER_SELLER_MAX,
-        market::{BoxAddress, IntentId, OfferId},
+        market::{BoxAddress, OfferId, WishId},
         refusal::Refusal,
         time::Timestamp,
     },
     peer::{
-        case::{Case, Shelf},
-        domain::Ours,
+        case::{Case, CaseTable},
+        domain::ManageDomain,
         log,
         relationship::Relationship,
     },
@@ -40,7 +40,7 @@ use crate::{
 #[derive(Clone, Debug)]
 pub struct PeerWishView {
     /// The id that people see.
-    pub id: IntentId,
+    pub id: WishId,
     /// The customer's petname.
     pub peer: String,
     /// The relationship with the customer.
@@ -63,45 +63,46 @@ pub struct PeerWishView {
 
 fn wish_view(tx: &Tx<'_>, wish: PeerWish) -> StepResult<PeerWishView> {
     let terms_code = sets::code_of(&wish.terms);
-    let is_accepted = sets::accepted(tx)?
+    let is_accepted = sets::load_accepted(tx)?
         .iter()
         .any(|set| are_same(&set.clauses, &wish.terms));
     Ok(PeerWishView {
-        id: wish.shown,
+        id: wish.shown_id,
         peer: Relationship::load(tx, wish.relationship)?.petname,
         person: wish.relationship,
         arrived: wish.at,
         accepts_terms: is_accepted || terms_code.as_deref() == Some(BUILT_IN),
         terms_code,
         quotes: wish.quotes.iter().map(|quote| quote.id).collect(),
-        quotes_left: QUOTES_PER_SELLER_MAX.saturating_sub(wish.quoted.into()),
+        quotes_left: QUOTES_PER_SELLER_MAX.saturating_sub(wish.quote_count.into()),
         need: wish.need,
         terms: wish.terms,
     })
 }
 
-fn is_open(tx: &Tx<'_>, wish: &PeerWish) -> bool {
+fn is_open_incoming(tx: &Tx<'_>, wish: &PeerWish) -> bool {
     !wish.is_ours() && tx.wall() < wish.need.until()
 }
 
 /// Lists the open wishes of customers, grouped by customer. A page may be shorter than its limit
 /// and still have a next.
 #[derive(Debug)]
-pub struct PeerWishes(pub Page);
+pub struct ListPeerWishes(pub Page);
 
-impl Task for PeerWishes {
+impl Task for ListPeerWishes {
     type Output = Listing<PeerWishView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Self(page) = self;
-        let prefix = PeerWish::prefix(Shelf::Open);
+        let prefix = PeerWish::key_prefix(CaseTable::Open);
         let after = page.after.as_deref().and_then(parse_cursor);
         let rows = tx.scan::<PeerWish>(&prefix, after.as_ref(), page.limit.saturating_add(1))?;
 
-        let Listing { items, next } = page.cut(rows.into_iter().map(|(_, wish)| wish), cursor_of);
+        let Listing { items, next } =
+            page.collect(rows.into_iter().map(|(_, wish)| wish), cursor_of);
         let views = items
             .into_iter()
-            .filter(|wish| is_open(tx, wish))
+            .filter(|wish| is_open_incoming(tx, wish))
             .map(|wish| wish_view(tx, wish));
         Ok(Listing {
             items: views.collect::<Result<_, _>>()?,
@@ -118,12 +119,12 @@ fn cursor_of(wish: &PeerWish) -> String {
 /// The key of the wish that a cursor names.
 fn parse_cursor(cursor: &str) -> Option<Key> {
     let (peer, wish) = cursor.split_once('.')?;
-    let peer = RelationshipId::whole(peer)?;
-    let wish = IntentId::whole(wish)?;
+    let peer = RelationshipId::parse(peer)?;
+    let wish = WishId::parse(wish)?;
     Some(
-        PeerWish::prefix(Shelf::Open)
-            .and(peer.as_bytes())
-            .and(wish.as_bytes()),
+        PeerWish::key_prefix(CaseTable::Open)
+            .join(peer.as_bytes())
+            .join(wish.as_bytes()),
     )
 }
 
@@ -135,12 +136,12 @@ impl Task for ShowPeerWish {
     type Output = PeerWishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<PeerWishView> {
-        let wish = PeerWish::named_among(tx, &self.0, |wish| is_open(tx, wish))?;
+        let wish = PeerWish::find_by_prefix_where(tx, &self.0, |wish| is_open_incoming(tx, wish))?;
         wish_view(tx, wish)
     }
 }
 
-fn too_many() -> StepError {
+fn too_many_quotes() -> StepError {
     Refusal::TooManyQuotes {
         most: QUOTES_PER_SELLER_MAX as u64,
     }
@@ -160,13 +161,15 @@ pub struct QuotePeer {
 }
 
 impl Task for QuotePeer {
-    type Output = OwnView;
+    type Output = OwnOfferView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
-        let mut wish = PeerWish::named_among(tx, &self.wish, |wish| is_open(tx, wish))?;
-        let peer = Relationship::paired(tx, &Relationship::load(tx, wish.relationship)?.petname)?;
-        if usize::from(wish.quoted) >= QUOTES_PER_SELLER_MAX {
-            return Err(too_many());
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
+        let mut wish =
+            PeerWish::find_by_prefix_where(tx, &self.wish, |wish| is_open_incoming(tx, wish))?;
+        let peer =
+            Relationship::resolve_paired(tx, &Relationship::load(tx, wish.relationship)?.petname)?;
+        if usize::from(wish.quote_count) >= QUOTES_PER_SELLER_MAX {
+            return Err(too_many_quotes());
         }
 
         let takes_wish_terms = self.takes_terms || wish_view(tx, wish.clone())?.accepts_terms;
@@ -175,7 +178,7 @@ impl Task for QuotePeer {
         let audience = Audience::Peer {
             relationship: peer.id,
             wish: id,
-            shown: wish.shown,
+            shown: wish.shown_id,
             terms,
         };
 
@@ -183,7 +186,7 @@ impl Task for QuotePeer {
             category: wish.need.category,
             ..self.offer
         };
-        let own = OwnOffer::new(tx, offer, audience, wish.need.until())?;
+        let own = OwnOffer::create(tx, offer, audience, wish.need.until())?;
 
         let quote = Offered {
             id: own.id,
@@ -193,10 +196,10 @@ impl Task for QuotePeer {
         };
         log::append(tx, &peer, &quote, None)?;
         wish.quotes.push(quote);
-        wish.quoted += 1;
+        wish.quote_count += 1;
         wish.save(tx);
         own.save(tx);
-        Ok(view(tx, own)?)
+        Ok(to_view(tx, own)?)
     }
 }
 
@@ -211,13 +214,13 @@ pub struct QuoteBoard {
 }
 
 impl Task for QuoteBoard {
-    type Output = OwnView;
+    type Output = OwnOfferView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnOfferView> {
         let Self { wish, offer } = self;
         let id = wish.id();
         let hash = wish.hash();
-        let quotes_prefix = Index::Quotes.key().and(wish.id().as_bytes());
+        let quotes_prefix = OfferIndex::Quotes.key().join(wish.id().as_bytes());
         let wish_is_over = || Refusal::CaseIsOver {
             id: id.to_string(),
             verb: "intents".to_owned(),
@@ -226,7 +229,7 @@ impl Task for QuoteBoard {
             return Err(wish_is_over().into());
         }
         if tx.count_up_to(&quotes_prefix, QUOTES_PER_SELLER_MAX)? == QUOTES_PER_SELLER_MAX {
-            return Err(too_many());
+            return Err(too_many_quotes());
         }
 
         // A stranger's last day must not keep our rows for years.
@@ -238,16 +241,16 @@ impl Task for QuoteBoard {
             category: wish.need.category,
             ..offer
         };
-        let mut own = OwnOffer::new(tx, offer, Audience::Stranger { wish: id }, until)?;
+        let mut own = OwnOffer::create(tx, offer, Audience::Stranger { wish: id }, until)?;
 
-        Ours::Show.run(tx)?.ok_or(Refusal::NoDomain {})?;
-        let signed =
-            posting::sign(tx, own.offer.clone(), Some(hash))?.ok_or(Refusal::NoMarketToUse {})?;
+        ManageDomain::Show.run(tx)?.ok_or(Refusal::NoDomain {})?;
+        let signed = posting::sign_offer(tx, own.offer.clone(), Some(hash))?
+            .ok_or(Refusal::NoMarketToUse {})?;
         let envelope = Quote::seal(&signed, &wish, tx.rng).ok_or_else(wish_is_over)?;
-        let seller = posting::seller(tx, Quote::SIGNED_AS, &(&hash, &envelope))?
+        let seller = posting::sign_as_seller(tx, Quote::SIGNATURE_DOMAIN, &(&hash, &envelope))?
             .ok_or(Refusal::NoDomain {})?;
 
-        let destination = |address: BoxAddress| Place {
+        let destination = |address: BoxAddress| Destination {
             market: address.market,
             to: Target::Box(address.name),
             is_posted: false,
@@ -260,33 +263,33 @@ impl Task for QuoteBoard {
         })
         .encode();
         let until = until.min(own.offer.until);
-        own.outgoing = Some(Outgoing {
+        own.outgoing = Some(OutgoingPost {
             post,
             until,
-            places: wish.inbox.boxes.into_iter().map(destination).collect(),
+            destinations: wish.inbox.boxes.into_iter().map(destination).collect(),
         });
 
         own.note_post(tx, signed.id());
-        own.wake_at(tx, until);
-        tx.put(&quotes_prefix.and(own.id.as_bytes()), &own.id);
+        own.set_deadline(tx, until);
+        tx.put(&quotes_prefix.join(own.id.as_bytes()), &own.id);
         own.save(tx);
-        Ok(view(tx, own)?)
+        Ok(to_view(tx, own)?)
     }
 }
 
 /// Lists our quotes for each of these wishes of boards, withdrawn ones included, since they count
 /// towards the limit.
 #[derive(Debug)]
-pub struct QuotesFor(pub Vec<IntentId>);
+pub struct ListQuotesFor(pub Vec<WishId>);
 
-impl Task for QuotesFor {
-    type Output = Vec<Vec<OwnView>>;
+impl Task for ListQuotesFor {
+    type Output = Vec<Vec<OwnOfferView>>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut views = Vec::new();
         for wish in &self.0 {
-            let prefix = Index::Quotes.key().and(wish.as_bytes());
-            let quotes = OwnOffer::indexed(tx, &prefix, None, QUOTES_PER_SELLER_MAX)?;
+            let prefix = OfferIndex::Quotes.key().join(wish.as_bytes());
+            let quotes = OwnOffer::load_from_index(tx, &prefix, None, QUOTES_PER_SELLER_MAX)?;
             views.push(to_views(tx, quotes)?);
         }
         Ok(views)

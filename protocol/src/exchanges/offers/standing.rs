@@ -7,14 +7,14 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     following,
-    own::{Ending, OwnOffer, Shop},
+    own::{Ending, OwnOffer, SellerRow},
     posting,
 };
 use crate::{
     model::{codec::Coded, market::OfferId},
     sharing::grant::hex,
     step::{
-        shared::{self, Sort},
+        shared::{self, SharedKind},
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -23,20 +23,20 @@ use crate::{
 
 /// A standing offer as shards share it.
 #[derive(Serialize, Deserialize)]
-struct Definition {
+struct SharedOffer {
     id: OfferId,
     offer: Offer,
 }
 
-impl Coded for Definition {}
+impl Coded for SharedOffer {}
 
 /// All shards of a company have the same standing offers.
-pub(crate) const SHARED: Sort = Sort {
-    word: "offer",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "offer",
     rank: 70,
-    ids: |tx| Ok(OwnOffer::standing(tx)?.iter().map(item).collect()),
+    ids: |tx| Ok(OwnOffer::load_standing(tx)?.iter().map(shared_id).collect()),
     read: |tx, name| {
-        let shared = of_item(tx, name)?.map(|own| Definition {
+        let shared = find_by_shared_id(tx, name)?.map(|own| SharedOffer {
             id: own.id,
             offer: own.offer,
         });
@@ -45,64 +45,68 @@ pub(crate) const SHARED: Sort = Sort {
     adopt,
 };
 
-fn item(own: &OwnOffer) -> String {
+fn shared_id(own: &OwnOffer) -> String {
     hex(own.offer.name.as_bytes())
 }
 
-fn of_item(tx: &Tx<'_>, name: &str) -> StoreResult<Option<OwnOffer>> {
-    Ok(OwnOffer::standing(tx)?
+fn find_by_shared_id(tx: &Tx<'_>, name: &str) -> StoreResult<Option<OwnOffer>> {
+    Ok(OwnOffer::load_standing(tx)?
         .into_iter()
-        .find(|own| item(own) == name))
+        .find(|own| shared_id(own) == name))
 }
 
 /// Applies another shard's version of a standing offer. `None` means that it was withdrawn.
 fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let remote = bytes
-        .map(shared::decode::<Definition>)
+        .map(shared::decode::<SharedOffer>)
         .transpose()?
         .filter(|shared| tx.wall() < shared.offer.until);
-    match (remote, of_item(tx, name)?) {
+    match (remote, find_by_shared_id(tx, name)?) {
         (None, None) => {}
-        (None, Some(local)) => take_down(tx, local, Ending::Withdrawn, None).map(drop)?,
+        (None, Some(local)) => retire(tx, local, Ending::Withdrawn, None).map(drop)?,
         (Some(remote), Some(local)) if remote.id == local.id => {}
-        (Some(Definition { id, offer }), former) => {
-            let mut own = OwnOffer::adopted(tx, id, offer)?;
+        (Some(SharedOffer { id, offer }), former) => {
+            let mut own = OwnOffer::adopt(tx, id, offer)?;
             // On a board the later post counts, and the other shard's clock may be behind ours.
-            let issued = Shop::issue(tx)?;
-            posting::sign_as_issued(tx, &mut own, issued)?;
-            put_up(tx, &own, former)?;
+            let issued = SellerRow::next_issue_time(tx)?;
+            posting::sign_with_issue_time(tx, &mut own, issued)?;
+            publish(tx, &own, former)?;
         }
     }
     Ok(())
 }
 
 /// Stores an offer as a standing one, in the place of `former`.
-pub(super) fn put_up(tx: &mut Tx<'_>, own: &OwnOffer, former: Option<OwnOffer>) -> StoreResult<()> {
+pub(super) fn publish(
+    tx: &mut Tx<'_>,
+    own: &OwnOffer,
+    former: Option<OwnOffer>,
+) -> StoreResult<()> {
     if let Some(former) = former {
-        take_down(tx, former, Ending::Replaced, Some(own))?;
+        retire(tx, former, Ending::Replaced, Some(own))?;
     }
-    Shop::change(tx, |shop| shop.standing.push(own.id))?;
-    changed(tx, own);
+    SellerRow::update(tx, |shop| shop.standing.push(own.id))?;
+    save_and_announce(tx, own);
     Ok(())
 }
 
 /// Ends a standing offer, and notifies the boards and followers that have it. `next` is the offer
 /// that replaces it.
-pub(super) fn take_down(
+pub(super) fn retire(
     tx: &mut Tx<'_>,
     mut own: OwnOffer,
     ending: Ending,
     next: Option<&OwnOffer>,
 ) -> StoreResult<OwnOffer> {
     own.ended = Some(ending);
-    Shop::change(tx, |shop| shop.standing.retain(|id| *id != own.id))?;
+    SellerRow::update(tx, |shop| shop.standing.retain(|id| *id != own.id))?;
     posting::withdraw(tx, &mut own, next)?;
-    changed(tx, &own);
+    save_and_announce(tx, &own);
     Ok(own)
 }
 
-fn changed(tx: &mut Tx<'_>, own: &OwnOffer) {
+fn save_and_announce(tx: &mut Tx<'_>, own: &OwnOffer) {
     own.save(tx);
-    following::plan(tx);
-    SHARED.changed(tx, &item(own));
+    following::schedule_follower_sync(tx);
+    SHARED.note_changed(tx, &shared_id(own));
 }

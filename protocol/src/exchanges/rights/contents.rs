@@ -1,8 +1,8 @@
 //! Splits a parcel's values into parts, and seals the parts of an answer to the request's key.
 
 use allod_crypto::{
-    Aad, CryptoRng, Domain, Padding, SecretKey, XWingSecret, Zeroizing, hkdf, open, seal_behind,
-    sha256, xwing,
+    Aad, CryptoRng, Domain, Padding, SecretKey, XWingSecret, Zeroizing, hkdf, open,
+    seal_with_prefix, sha256, xwing,
 };
 use serde::{Deserialize, Serialize};
 
@@ -42,7 +42,7 @@ impl Coded for Contents {}
 
 /// What a sealed part is bound to.
 #[derive(Clone, Copy, Debug)]
-pub struct Place<'a> {
+pub struct PartBinding<'a> {
     /// The relationship's tag.
     pub tag: &'a Hash,
     /// The request that is answered.
@@ -53,11 +53,11 @@ pub struct Place<'a> {
 
 impl Contents {
     /// Splits values into parts that each fit in an entry.
-    pub(crate) fn cut(items: Vec<Item>) -> Vec<Self> {
+    pub(crate) fn split(items: Vec<Item>) -> Vec<Self> {
         let mut parts = Vec::<Self>::new();
         let mut part_bytes = 0;
         for item in items {
-            let size = item.value.encoded_bytes();
+            let size = item.value.encoded_len();
             part_bytes += size;
             match parts.last_mut() {
                 Some(last) if last.0.len() < ITEMS_MAX && part_bytes <= STEP_MAX_BYTES / 2 => {
@@ -73,13 +73,13 @@ impl Contents {
     }
 
     /// Decodes a part, and validates its size and values.
-    pub(super) fn read(plain: &[u8]) -> Option<Self> {
+    pub(super) fn decode_checked(plain: &[u8]) -> Option<Self> {
         let Self(items) = Self::decode(plain)
             .ok()
             .filter(|contents| contents.0.len() <= ITEMS_MAX)?;
         let mut checked = Vec::new();
         for mut item in items {
-            item.value = item.value.checked().ok()?;
+            item.value = item.value.validated().ok()?;
             checked.push(item);
         }
         Some(Self(checked))
@@ -90,14 +90,14 @@ impl Contents {
     pub fn seal(
         &self,
         to: &AnswerKey,
-        binding: Place<'_>,
+        binding: PartBinding<'_>,
         rng: &mut dyn CryptoRng,
     ) -> Option<Vec<u8>> {
         let (ciphertext, shared) =
             xwing::encapsulate(to.0.as_slice().try_into().ok()?, rng).ok()?;
         let key = binding.key(&shared, &ciphertext);
         let plain = Zeroizing::new(self.encode());
-        Some(seal_behind(
+        Some(seal_with_prefix(
             &ciphertext,
             &key,
             Domain::EntryPayload,
@@ -110,16 +110,16 @@ impl Contents {
 
     /// Opens what [`Contents::seal`] made.
     #[must_use]
-    pub fn open(sealed: &[u8], secret: XWingSecret, binding: Place<'_>) -> Option<Self> {
+    pub fn open(sealed: &[u8], secret: XWingSecret, binding: PartBinding<'_>) -> Option<Self> {
         let (ciphertext, sealed) = sealed.split_first_chunk()?;
         let key = binding.key(&secret.decapsulate(ciphertext).ok()?, ciphertext);
         let aad = binding.aad();
         let plain = open(&key, Domain::EntryPayload, &aad, sealed, Padding::Padme).ok()?;
-        Self::read(&plain)
+        Self::decode_checked(&plain)
     }
 }
 
-impl Place<'_> {
+impl PartBinding<'_> {
     fn key(self, shared: &SecretKey, ciphertext: &[u8]) -> SecretKey {
         let mut key = Zeroizing::new([0; 32]);
         let info: [&[u8]; 3] = [

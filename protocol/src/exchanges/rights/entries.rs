@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoStaticStr};
 
-use super::{Asker, Outcome, Parcel, Request, RequestId, offer};
+use super::{Asker, Outcome, Parcel, Request, RequestId, append_if_possible};
 use crate::{
     exchanges::offers,
     model::{
@@ -14,13 +14,12 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        about,
         budget::{self, Budget},
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         incarnation, log,
         relationship::Relationship,
-        watch_event,
+        subject, watch_event,
     },
     step::{
         store::StoreResult,
@@ -30,7 +29,7 @@ use crate::{
 };
 
 /// The most recipients that one answer names.
-const TOLD_MAX: usize = 64;
+const NOTIFIED_MAX: usize = 64;
 /// The maximum length of a path or a recipient's name. The longest valid path has 258 bytes.
 const ITEM_MAX_BYTES: usize = 258;
 
@@ -104,7 +103,7 @@ pub struct Answered {
     /// The request that it belongs to.
     pub request: RequestId,
     /// Which step it is.
-    pub step: Step,
+    pub step: RequestStep,
     /// When the step was taken. It stays the same if the entry is resent after a restore.
     pub at: Timestamp,
     /// The reasons for it.
@@ -113,7 +112,7 @@ pub struct Answered {
 
 /// The steps of a request. The company takes the first five, and the person the last two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Step {
+pub enum RequestStep {
     /// The company's receipt, which starts its month.
     Received,
     /// The company takes two more months.
@@ -147,8 +146,8 @@ impl Requested {
     }
 }
 
-impl Step {
-    pub(super) fn is_the_askers(self) -> bool {
+impl RequestStep {
+    pub(super) fn is_taken_by_asker(self) -> bool {
         matches!(self, Self::Withdrawn | Self::Settled)
     }
 }
@@ -164,7 +163,7 @@ pub(super) fn check_path(text: &str) -> Result<(), Refusal> {
 /// Whether a request's path covers this field. The id `me` stands for any record about the person,
 /// and a field's criteria are covered with the field.
 #[must_use]
-pub fn names(path: &str, kind: &str, id: &str, field: &str) -> bool {
+pub fn path_covers(path: &str, kind: &str, id: &str, field: &str) -> bool {
     let mut parts = path.split('/');
     parts.next() == Some(kind)
         && parts
@@ -198,7 +197,7 @@ impl WithinLimits for Requested {
 
 impl EntryHandler for Requested {
     type Row = ();
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-right-access", &[]),
         ("log-right-erase", &[]),
         ("log-right-port", &[]),
@@ -213,10 +212,11 @@ impl EntryHandler for Requested {
 
     /// Only a company receives requests. Otherwise a forgotten company could make a person's node
     /// keep dialling it.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let is_new = Request::find(tx, peer.id, self.request)?.is_none();
-        let is_allowed =
-            is_new && about::is_companys(tx)? && Request::has_room(tx, peer, Asker::Peer)?;
+        let is_allowed = is_new
+            && subject::is_company(tx)?
+            && Request::is_below_open_limit(tx, peer, Asker::Peer)?;
         Ok(is_allowed.then_some(()))
     }
 
@@ -235,7 +235,7 @@ impl EntryHandler for Requested {
             return Ok(());
         }
 
-        let earlier_receipt = if incarnation::is_resumed(tx, peer)? {
+        let earlier_receipt = if incarnation::is_peer_log_resumed(tx, peer)? {
             body.received
         } else {
             None
@@ -248,22 +248,27 @@ impl EntryHandler for Requested {
         };
         let mut request = Request::new(peer, Asker::Peer, body);
         request.answer_key = entry.extras().get();
-        request.begin(tx)?;
-        watch_event::of_case(tx, peer, "right_requested", request.shown);
+        request.insert(tx)?;
+        watch_event::emit_for_case(tx, peer, "right_requested", request.shown_id);
 
         // A resent request already has its receipt.
         if earlier_receipt.is_none() {
-            offer(tx, peer, &request.step(Step::Received, now), None)?;
+            append_if_possible(
+                tx,
+                peer,
+                &request.plain_step(RequestStep::Received, now),
+                None,
+            )?;
         }
 
         if request.body.has_corrections() {
-            Parcel::expect(tx, peer, &request, 1)
+            Parcel::begin_fetching(tx, peer, &request, 1)
         } else {
             Ok(())
         }
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let id = match self.right {
             Right::Access => "log-right-access",
             Right::Erase => "log-right-erase",
@@ -283,14 +288,14 @@ impl WithinLimits for Answered {
     fn is_within_limits(&self) -> bool {
         let Explanation { ground, text, told } = &self.explanation;
         ground.len().max(text.len()) <= TEXT_MAX_BYTES
-            && told.len() <= TOLD_MAX
+            && told.len() <= NOTIFIED_MAX
             && told.iter().all(|name| name.len() <= ITEM_MAX_BYTES)
     }
 }
 
 impl EntryHandler for Answered {
     type Row = Request;
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-right-received", &["id"]),
         ("log-right-extended", &["id"]),
         ("log-right-done", &["id"]),
@@ -301,7 +306,7 @@ impl EntryHandler for Answered {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Request>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Request>> {
         let Some(request) =
             Request::find(tx, peer.id, self.request)?.filter(|request| !request.is_over())
         else {
@@ -309,11 +314,11 @@ impl EntryHandler for Answered {
         };
 
         let is_allowed = match self.step {
-            step if !request.is_ours => step.is_the_askers(),
-            Step::Received => request.body.received.is_none(),
+            step if !request.is_ours => step.is_taken_by_asker(),
+            RequestStep::Received => request.body.received.is_none(),
             // Whatever date the extension claims, it was written after the last head that we have.
-            Step::Extended => {
-                let head = log::theirs(tx, peer)?.head;
+            RequestStep::Extended => {
+                let head = log::load_peer(tx, peer)?.head;
                 let written_at = head.map_or(self.at, |head| head.at.max(self.at));
                 request.can_be_extended(written_at)
             }
@@ -331,53 +336,56 @@ impl EntryHandler for Answered {
         let body = entry.body().clone();
         // A company that marks our request as withdrawn will not act on it, and we may never have
         // withdrawn it. That counts as a refusal.
-        let step = if request.is_ours && body.step == Step::Withdrawn {
-            Step::Refused
+        let step = if request.is_ours && body.step == RequestStep::Withdrawn {
+            RequestStep::Refused
         } else {
             body.step
         };
 
         // A receipt is due with the first acknowledgement of the request. Delaying it gains the
         // company no time.
-        let own_log = log::own(tx, peer)?;
+        let own_log = log::load_own(tx, peer)?;
         let is_prompt = request
             .entry
             .is_some_and(|(log, sequence)| log == own_log.log && sequence > own_log.acknowledged);
-        let latest = if step == Step::Received && !is_prompt {
+        let latest = if step == RequestStep::Received && !is_prompt {
             request.body.asked
         } else {
             tx.wall()
         };
         let at = body.at.min(latest).max(request.body.asked);
 
-        if matches!(step, Step::Done | Step::Partly) {
+        if matches!(step, RequestStep::Done | RequestStep::Partly) {
             request.outcome = entry.extras().get::<Outcome>();
             request.covered = entry.extras().get();
             apply_outcome(tx, peer, &request)?;
         }
 
-        request.take(tx, Self { step, at, ..body })?;
+        request.record_step(tx, Self { step, at, ..body })?;
         let event = match step {
-            Step::Received => "right_received",
-            Step::Extended => "right_extended",
-            Step::Withdrawn => "right_withdrawn",
-            Step::Done | Step::Partly | Step::Refused | Step::Settled => "right_answered",
+            RequestStep::Received => "right_received",
+            RequestStep::Extended => "right_extended",
+            RequestStep::Withdrawn => "right_withdrawn",
+            RequestStep::Done
+            | RequestStep::Partly
+            | RequestStep::Refused
+            | RequestStep::Settled => "right_answered",
         };
-        watch_event::of_case(tx, peer, event, request.shown);
+        watch_event::emit_for_case(tx, peer, event, request.shown_id);
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let id = match self.step {
-            Step::Received => "log-right-received",
-            Step::Extended => "log-right-extended",
-            Step::Done => "log-right-done",
-            Step::Partly => "log-right-partly",
-            Step::Refused => "log-right-refused",
-            Step::Withdrawn => "log-right-withdrawn",
-            Step::Settled => "log-right-settled",
+            RequestStep::Received => "log-right-received",
+            RequestStep::Extended => "log-right-extended",
+            RequestStep::Done => "log-right-done",
+            RequestStep::Partly => "log-right-partly",
+            RequestStep::Refused => "log-right-refused",
+            RequestStep::Withdrawn => "log-right-withdrawn",
+            RequestStep::Settled => "log-right-settled",
         };
-        Request::line(names, id, self.request)
+        Request::log_line(names, id, self.request)
     }
 }
 
@@ -389,12 +397,12 @@ fn apply_outcome(tx: &mut Tx<'_>, peer: &Relationship, request: &Request) -> Ste
             let mut tallies = request.outcome.iter().flat_map(|outcome| &outcome.done);
             tallies.any(|tally| tally.kind.as_str() == kind)
         };
-        offers::ended_by_erasure(tx, peer, is_erased)?;
+        offers::end_erased(tx, peer, is_erased)?;
     }
 
     let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
     if parts > 0 && request.body.right.brings_records() {
-        Parcel::expect(tx, peer, request, parts)?;
+        Parcel::begin_fetching(tx, peer, request, parts)?;
     }
     Ok(())
 }

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
 
 use super::{
-    Contents, PATIENCE, Place, Request, RequestId, offer,
-    rows::{self, ArrivedRow, PartRow, Slot},
+    Contents, DIALLING_GRACE, PartBinding, Request, RequestId, append_if_possible,
+    rows::{self, ArrivedRow, AuxiliaryRows, PartRow},
 };
 use crate::{
     model::{
@@ -23,7 +23,7 @@ use crate::{
     },
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
         watch_event,
@@ -34,12 +34,12 @@ use crate::{
         store::StoreResult,
         tx::{StepResult, Tx},
     },
-    wire::{extras::WithinLimits, statement::Open},
+    wire::{extras::WithinLimits, statement::OpenCase},
 };
 
 /// How long a parcel can be fetched. This allows for a long absence, or for fetching it again after
 /// a restore.
-const FETCHABLE: Duration = Duration::from_secs(366 * 86_400);
+const FETCHABLE_FOR: Duration = Duration::from_secs(366 * 86_400);
 
 /// Asks for one part.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -91,9 +91,9 @@ pub struct Parcel {
     is_incoming: bool,
     parts: u32,
     /// How many parts were received, or sent.
-    passed: u32,
+    transferred: u32,
     /// The part that the peer waits for.
-    wanted: Option<u32>,
+    requested_part: Option<u32>,
     /// The entry that carried the last part.
     sent: Option<(LogId, u64)>,
     held_until: Option<Timestamp>,
@@ -109,32 +109,36 @@ pub(crate) fn is_withheld(peer: &Relationship) -> bool {
     if peer.state == PeerState::Closed {
         peer.frozen.is_some() || peer.is_doubted()
     } else {
-        !peer.gets_values()
+        !peer.may_receive_values()
     }
 }
 
 /// Sends the parts that were held back from a peer, if it may have them now.
-pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    for parcel in Parcel::open_with(tx, peer.id)? {
-        if parcel.wanted.is_some() {
-            parcel.serve(tx, peer)?;
+pub(crate) fn send_withheld_parts(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    for parcel in Parcel::load_open_with(tx, peer.id)? {
+        if parcel.requested_part.is_some() {
+            parcel.send_requested_part(tx, peer)?;
         }
     }
     Ok(())
 }
 
 /// Whether the payload of this entry of ours is a part of a parcel for this peer.
-pub(crate) fn is_part(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> StoreResult<bool> {
-    Ok(Parcel::open_with(tx, peer)?
+pub(crate) fn is_part_entry(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+    entry: (LogId, u64),
+) -> StoreResult<bool> {
+    Ok(Parcel::load_open_with(tx, peer)?
         .iter()
         .any(|parcel| parcel.sent == Some(entry)))
 }
 
 /// Drops the in-flight parts when our log ends. The peer asks for them again.
-pub(crate) fn recall(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    for mut parcel in Parcel::open_with(tx, peer)? {
+pub(crate) fn drop_parts_in_flight(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+    for mut parcel in Parcel::load_open_with(tx, peer)? {
         parcel.drop_payload(tx);
-        parcel.wanted = None;
+        parcel.requested_part = None;
         parcel.held_until = None;
         parcel.save(tx);
     }
@@ -149,8 +153,8 @@ impl Parcel {
             request,
             is_incoming: false,
             parts,
-            passed: 0,
-            wanted: None,
+            transferred: 0,
+            requested_part: None,
             sent: None,
             held_until: None,
             until,
@@ -166,56 +170,60 @@ impl Parcel {
     }
 
     /// Stores parts for the peer to fetch. Returns how many there are.
-    pub(crate) fn pack(tx: &mut Tx<'_>, request: &Request, parts: Vec<Vec<u8>>) -> u32 {
+    pub(crate) fn store_outgoing(tx: &mut Tx<'_>, request: &Request, parts: Vec<Vec<u8>>) -> u32 {
         let mut count = 0;
         for part in parts {
-            tx.put(&Slot::Outgoing.key(request.key(), count), &PartRow(part));
+            tx.put(
+                &AuxiliaryRows::Outgoing.key(request.key(), count),
+                &PartRow(part),
+            );
             count += 1;
         }
         if count > 0 {
-            Self::outgoing(request, count, tx.wall().after(FETCHABLE)).save(tx);
+            Self::outgoing(request, count, tx.wall().after(FETCHABLE_FOR)).save(tx);
         }
         count
     }
 
     /// Begins to fetch the parts that the peer has for us.
-    pub(super) fn expect(
+    pub(super) fn begin_fetching(
         tx: &mut Tx<'_>,
         peer: &Relationship,
         request: &Request,
         parts: u32,
     ) -> StepResult<()> {
-        Self::incoming(request, parts, tx.wall().after(PATIENCE)).fetch(tx, peer)
+        Self::incoming(request, parts, tx.wall().after(DIALLING_GRACE)).fetch_next(tx, peer)
     }
 
     /// Saves it, and asks the peer for the next part.
-    fn fetch(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    fn fetch_next(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         self.save(tx);
         let body = Fetch {
             request: self.request,
-            part: self.passed,
+            part: self.transferred,
         };
-        offer(tx, peer, &body, None).map(drop)
+        append_if_possible(tx, peer, &body, None).map(drop)
     }
 
     /// Sends the part that the peer waits for, unless values are withheld from it.
-    fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    fn send_requested_part(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         self.held_until = is_withheld(peer).then_some(Timestamp::NEVER);
         if self.held_until.is_none()
-            && let Some(part) = self.wanted.take()
+            && let Some(part) = self.requested_part.take()
         {
             // A peer that asks again and again without acknowledging must not fill our disk.
             self.drop_payload(tx);
-            let row: Option<PartRow> = tx.get(&Slot::Outgoing.key(self.key(), part))?;
+            let row: Option<PartRow> = tx.get(&AuxiliaryRows::Outgoing.key(self.key(), part))?;
             let body = Part {
                 request: self.request,
                 part,
                 gone: row.is_none(),
             };
-            let log = log::own(tx, peer)?.log;
+            let log = log::load_own(tx, peer)?.log;
             let payload = row.as_ref().map(|row| row.0.as_slice());
-            self.sent = offer(tx, peer, &body, payload)?.map(|sequence| (log, sequence));
-            self.passed = self.passed.max(part + 1);
+            self.sent =
+                append_if_possible(tx, peer, &body, payload)?.map(|sequence| (log, sequence));
+            self.transferred = self.transferred.max(part + 1);
         }
 
         self.save(tx);
@@ -233,22 +241,22 @@ impl Parcel {
         self.drop_payload(tx);
         self.is_over = true;
         self.save(tx);
-        Slot::Outgoing.shred(tx, self.key())?;
-        Slot::Secret.shred(tx, self.key())
+        AuxiliaryRows::Outgoing.shred(tx, self.key())?;
+        AuxiliaryRows::Secret.shred(tx, self.key())
     }
 
     /// How far its transfer has come.
-    pub(crate) fn transfer(&self) -> Transfer {
-        match (self.is_over, self.wanted.is_some()) {
+    pub(crate) fn progress(&self) -> Transfer {
+        match (self.is_over, self.requested_part.is_some()) {
             (false, true) => Transfer::Held,
-            _ if self.passed == self.parts => Transfer::Complete,
+            _ if self.transferred == self.parts => Transfer::Complete,
             (true, _) => Transfer::Lost,
             (false, false) => Transfer::UnderWay,
         }
     }
 
     /// Stores the next part. Returns whether it could be read.
-    fn unpack(
+    fn store_part(
         &self,
         tx: &mut Tx<'_>,
         peer: &Relationship,
@@ -256,19 +264,19 @@ impl Parcel {
         payload: &[u8],
     ) -> StepResult<bool> {
         if !request.is_ours {
-            let Some(corrections) = Contents::read(payload) else {
+            let Some(corrections) = Contents::decode_checked(payload) else {
                 return Ok(false);
             };
-            tx.put(&Slot::Corrections.key(self.key(), 0), &corrections);
+            tx.put(&AuxiliaryRows::Corrections.key(self.key(), 0), &corrections);
             return Ok(true);
         }
 
-        let binding = Place {
+        let binding = PartBinding {
             tag: &peer.tag,
             request: self.request,
-            part: self.passed,
+            part: self.transferred,
         };
-        let opened = rows::secret(tx, self.key())?
+        let opened = rows::load_secret(tx, self.key())?
             .and_then(|secret| Contents::open(payload, secret, binding));
         let Some(Contents(items)) = opened else {
             return Ok(false);
@@ -277,9 +285,9 @@ impl Parcel {
         let values = items
             .into_iter()
             .map(|item| (item.path, item.pseudonym, item.value));
-        let paths = gift::keep_answer(tx, peer, self.request.into(), values.collect())?;
+        let paths = gift::store_answer(tx, peer, self.request.into(), values.collect())?;
         tx.put(
-            &Slot::Arrived.key(self.key(), self.passed),
+            &AuxiliaryRows::Arrived.key(self.key(), self.transferred),
             &ArrivedRow(paths),
         );
         Ok(true)
@@ -289,14 +297,14 @@ impl Parcel {
 impl Case for Parcel {
     type Id = RequestId;
     const TYPE: u16 = 4;
-    const OUTLIVES: bool = true;
+    const OUTLIVES_RELATIONSHIP: bool = true;
 
     fn key(&self) -> (RelationshipId, RequestId) {
         (self.relationship, self.request)
     }
 
     /// People only see the id of its request.
-    fn show_as(&mut self, _: RequestId) {}
+    fn set_shown_id(&mut self, _: RequestId) {}
 
     fn is_ours(&self) -> bool {
         self.is_incoming
@@ -307,45 +315,50 @@ impl Case for Parcel {
     }
 
     fn is_settled(&self) -> bool {
-        self.is_over || (!self.is_incoming && self.wanted.is_none())
+        self.is_over || (!self.is_incoming && self.requested_part.is_none())
     }
 
     fn not_found(id: &str) -> Refusal {
         Request::not_found(id)
     }
 
-    fn due(&self) -> Option<Timestamp> {
+    fn deadline(&self) -> Option<Timestamp> {
         Some(
             self.held_until
                 .map_or(self.until, |held| held.min(self.until)),
         )
     }
 
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn on_deadline(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if tx.wall() < self.until {
-            return self.serve(tx, peer);
+            return self.send_requested_part(tx, peer);
         }
         if !self.is_settled() {
             // One more exchange lets the two sides stop dialling each other.
-            tx.touch(peer.id);
+            tx.note_has_news(peer.id);
         }
         Ok(self.close(tx)?)
     }
 
-    fn state(&self) -> Vec<(u16, u32)> {
+    fn stated_state(&self) -> Vec<(u16, u32)> {
         Vec::new()
     }
 
-    fn resume(self, _: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
+    fn reconcile(
+        self,
+        _: Option<&OpenCase>,
+        peer: &Relationship,
+        tx: &mut Tx<'_>,
+    ) -> StepResult<()> {
         if self.is_incoming && !self.is_over {
-            self.fetch(tx, peer)
+            self.fetch_next(tx, peer)
         } else {
             Ok(())
         }
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
-        self.parts == theirs.parts && (self.is_over || theirs.wanted.is_some())
+        self.parts == theirs.parts && (self.is_over || theirs.requested_part.is_some())
     }
 }
 
@@ -357,10 +370,10 @@ impl WithinLimits for Fetch {
 
 impl EntryHandler for Fetch {
     type Row = ();
-    const LINES: Lines = &[("log-right-fetch", &["id"])];
+    const LINES: LogMessages = &[("log-right-fetch", &["id"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -376,8 +389,8 @@ impl EntryHandler for Fetch {
             && !parcel.is_over
             && part < parcel.parts
         {
-            parcel.wanted = Some(part);
-            return parcel.serve(tx, peer);
+            parcel.requested_part = Some(part);
+            return parcel.send_requested_part(tx, peer);
         }
 
         let body = Part {
@@ -385,11 +398,11 @@ impl EntryHandler for Fetch {
             part,
             gone: true,
         };
-        offer(tx, peer, &body, None).map(drop)
+        append_if_possible(tx, peer, &body, None).map(drop)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Request::line(names, "log-right-fetch", self.request)
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        Request::log_line(names, "log-right-fetch", self.request)
     }
 }
 
@@ -401,7 +414,7 @@ impl WithinLimits for Part {
 
 impl EntryHandler for Part {
     type Row = (Request, Parcel);
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-right-part", &["id"]),
         ("log-right-part-gone", &["id"]),
     ];
@@ -409,10 +422,11 @@ impl EntryHandler for Part {
 
     /// Only the part that we are waiting for is accepted. Otherwise a company that the person has
     /// left could keep writing records here.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let parcel = Parcel::find(tx, peer.id, self.request)?;
-        let awaited = parcel
-            .filter(|parcel| parcel.is_incoming && !parcel.is_over && parcel.passed == self.part);
+        let awaited = parcel.filter(|parcel| {
+            parcel.is_incoming && !parcel.is_over && parcel.transferred == self.part
+        });
         Ok(Request::find(tx, peer.id, self.request)?.zip(awaited))
     }
 
@@ -425,13 +439,13 @@ impl EntryHandler for Part {
         let (request, mut parcel) = row;
         let is_read = match entry.payload() {
             _ if entry.body().gone => false,
-            Some(payload) => parcel.unpack(tx, peer, &request, payload)?,
+            Some(payload) => parcel.store_part(tx, peer, &request, payload)?,
             // The sender withheld it, for example because it froze the relationship.
             None => return Ok(()),
         };
-        parcel.passed += u32::from(is_read);
-        if is_read && parcel.passed < parcel.parts {
-            return parcel.fetch(tx, peer);
+        parcel.transferred += u32::from(is_read);
+        if is_read && parcel.transferred < parcel.parts {
+            return parcel.fetch_next(tx, peer);
         }
 
         let event = if is_read {
@@ -439,16 +453,16 @@ impl EntryHandler for Part {
         } else {
             "right_data_lost"
         };
-        watch_event::of_case(tx, peer, event, request.shown);
+        watch_event::emit_for_case(tx, peer, event, request.shown_id);
         Ok(parcel.close(tx)?)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         let id = if self.gone {
             "log-right-part-gone"
         } else {
             "log-right-part"
         };
-        Request::line(names, id, self.request)
+        Request::log_line(names, id, self.request)
     }
 }

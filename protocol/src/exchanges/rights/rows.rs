@@ -19,11 +19,11 @@ use crate::{
 };
 
 /// The relationship and the id of a request.
-pub(crate) type Of = (RelationshipId, RequestId);
+pub(crate) type RequestKey = (RelationshipId, RequestId);
 
 /// The kinds of rows that belong to a request.
 #[derive(Clone, Copy)]
-pub(crate) enum Slot {
+pub(crate) enum AuxiliaryRows {
     /// The seed of the request's key, until the answer has arrived.
     Secret,
     /// The parts that the peer may fetch.
@@ -34,23 +34,23 @@ pub(crate) enum Slot {
     Arrived,
 }
 
-impl Slot {
+impl AuxiliaryRows {
     /// The prefix of all rows of this kind for one request.
-    pub(crate) fn all(self, (peer, request): Of) -> Key {
+    pub(crate) fn prefix(self, (peer, request): RequestKey) -> Key {
         Key::table(Table::Rights)
-            .and(peer.as_bytes())
-            .and(request.as_bytes())
-            .and(&[self as u8])
+            .join(peer.as_bytes())
+            .join(request.as_bytes())
+            .join(&[self as u8])
     }
 
     /// The key of the row for one part. Kinds with a single row use part 0.
-    pub(crate) fn key(self, request: Of, part: u32) -> Key {
-        self.all(request).and(&part.to_be_bytes())
+    pub(crate) fn key(self, request: RequestKey, part: u32) -> Key {
+        self.prefix(request).join(&part.to_be_bytes())
     }
 
     /// Deletes its rows, and makes their old bytes unreadable.
-    pub(super) fn shred(self, tx: &mut Tx<'_>, request: Of) -> StoreResult<()> {
-        let keys = tx.keys(&self.all(request))?;
+    pub(super) fn shred(self, tx: &mut Tx<'_>, request: RequestKey) -> StoreResult<()> {
+        let keys = tx.scan_keys(&self.prefix(request))?;
         if keys.is_empty() {
             return Ok(());
         }
@@ -59,7 +59,7 @@ impl Slot {
             tx.delete(key);
         }
         let (peer, _) = request;
-        Job::reseal(tx, peer.as_bytes()[0])
+        Job::schedule_reseal(tx, peer.as_bytes()[0])
     }
 }
 
@@ -84,16 +84,16 @@ impl Drop for PartRow {
 }
 
 /// Loads the key that opens a request's answer, unless it was shredded.
-pub(super) fn secret(tx: &Tx<'_>, request: Of) -> StoreResult<Option<XWingSecret>> {
+pub(super) fn load_secret(tx: &Tx<'_>, request: RequestKey) -> StoreResult<Option<XWingSecret>> {
     Ok(tx
-        .get::<SecretRow>(&Slot::Secret.key(request, 0))?
+        .get::<SecretRow>(&AuxiliaryRows::Secret.key(request, 0))?
         .map(|row| XWingSecret::from_bytes(row.0.bytes())))
 }
 
 /// The fields that an answer has brought so far.
-pub(super) fn arrived(tx: &Tx<'_>, request: Of) -> StoreResult<Vec<FieldPath>> {
+pub(super) fn load_arrived_fields(tx: &Tx<'_>, request: RequestKey) -> StoreResult<Vec<FieldPath>> {
     Ok(tx
-        .scan_all::<ArrivedRow>(&Slot::Arrived.all(request))?
+        .scan_all::<ArrivedRow>(&AuxiliaryRows::Arrived.prefix(request))?
         .into_iter()
         .flat_map(|(_, row)| row.0)
         .collect())

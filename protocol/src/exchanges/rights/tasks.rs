@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use allod_crypto::XWingSecret;
 
 use super::{
-    AnswerKey, Answered, Asker, Contents, Explanation, Item, OPEN_MAX, Parcel, Request, RequestId,
-    Requested, Right, State, Step, Transfer, VERB,
+    AnswerKey, Answered, Asker, Contents, Explanation, Item, LIST_COMMAND, OPEN_MAX, Parcel,
+    Request, RequestId, RequestState, RequestStep, Requested, Right, Transfer,
     entries::check_path,
-    rows::{self, SecretRow, Slot},
+    rows::{self, AuxiliaryRows, SecretRow},
 };
 use crate::{
     model::{
@@ -17,7 +17,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, capabilities, case::Case, log, relationship::Relationship},
+    peer::{capabilities, case::Case, log, relationship::Relationship, subject},
     record,
     sharing::{
         gift,
@@ -25,7 +25,7 @@ use crate::{
         systems::System,
     },
     step::{
-        command::{Direction, FieldView, Listing, Mode, NodeKind, Page, PeerState, Purge},
+        command::{Direction, FieldView, Listing, Mode, NodeKind, Page, PeerState, PurgeState},
         secret::StoredKey,
         store::StoreResult,
         table::Key,
@@ -37,13 +37,13 @@ use crate::{
 
 /// A request as people see it.
 #[derive(Clone, Debug)]
-pub struct View {
+pub struct RequestView {
     /// The request's row.
     pub request: Request,
     /// The peer's petname.
     pub peer: String,
     /// Where it stands now.
-    pub state: State,
+    pub state: RequestState,
     /// Whether the peer's identity is in doubt, because it is frozen or was restored recently.
     pub in_doubt: bool,
     /// `None` if the request has no parcel.
@@ -60,17 +60,17 @@ pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool>
 }
 
 /// Whether an erasure was answered while the purge of a grant is still unconfirmed.
-fn copies_remain(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
+fn has_remaining_copies(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
     let is_answered = request
         .end
         .as_ref()
-        .is_some_and(|end| matches!(end.step, Step::Done | Step::Partly));
+        .is_some_and(|end| matches!(end.step, RequestStep::Done | RequestStep::Partly));
 
     // A company without systems drops its copies within moments, and need not be shown that it
     // waits for itself.
     if request.body.right != Right::Erase
         || !is_answered
-        || (!request.is_ours && System::all(tx)?.is_empty())
+        || (!request.is_ours && System::load_all(tx)?.is_empty())
     {
         return Ok(false);
     }
@@ -81,20 +81,22 @@ fn copies_remain(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
         Direction::Held
     };
     let is_awaited = |grant: &Grant| {
-        grant.direction == direction && grant.mode != Mode::Give && grant.purge == Purge::Awaited
+        grant.direction == direction
+            && grant.mode != Mode::Give
+            && grant.purge == PurgeState::Awaited
     };
-    Ok(Grant::with(tx, request.relationship)?
+    Ok(Grant::load_all_with(tx, request.relationship)?
         .iter()
         .any(is_awaited))
 }
 
 /// Describes a request as people see it.
-pub(crate) fn view(tx: &Tx<'_>, request: Request) -> StepResult<View> {
+pub(crate) fn to_view(tx: &Tx<'_>, request: Request) -> StepResult<RequestView> {
     let peer = Relationship::load(tx, request.relationship)?;
     let in_doubt = is_in_doubt(tx, &peer)?;
-    let copies_remain = copies_remain(tx, &request)?;
-    let transfer = Parcel::find(tx, peer.id, request.body.request)?.map(|parcel| parcel.transfer());
-    Ok(View {
+    let copies_remain = has_remaining_copies(tx, &request)?;
+    let transfer = Parcel::find(tx, peer.id, request.body.request)?.map(|parcel| parcel.progress());
+    Ok(RequestView {
         state: request.state_at(tx.wall()),
         request,
         peer: peer.petname,
@@ -106,13 +108,13 @@ pub(crate) fn view(tx: &Tx<'_>, request: Request) -> StepResult<View> {
 
 /// Whether the peer is a company whose program cannot read any request.
 pub(crate) fn needs_letters(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    Ok(peer.their_profile.kind == NodeKind::Vendor
+    Ok(peer.their_profile.kind == NodeKind::Company
         && !capabilities::peer_reads(tx, peer.id, (Requested::KIND, 1), &Extras::default())?)
 }
 
 /// Sends a request to a company. A rectification includes our current values of its paths.
 #[derive(Debug)]
-pub struct New {
+pub struct SendRequest {
     /// The company's petname.
     pub peer: String,
     /// What is asked for.
@@ -123,29 +125,29 @@ pub struct New {
     pub text: String,
 }
 
-impl Task for New {
-    type Output = View;
+impl Task for SendRequest {
+    type Output = RequestView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RequestView> {
         let Self {
             peer: name,
             right,
             paths,
             text,
         } = self;
-        let peer = Relationship::named(tx, &name)?;
+        let peer = Relationship::resolve(tx, &name)?;
         if peer.state == PeerState::Pending {
             return Err(Refusal::PeerPending { peer: name }.into());
         }
-        if peer.their_profile.kind != NodeKind::Vendor {
+        if peer.their_profile.kind != NodeKind::Company {
             return Err(Refusal::NotACompany { peer: name }.into());
         }
 
-        if !Request::has_room(tx, &peer, Asker::Us)? {
+        if !Request::is_below_open_limit(tx, &peer, Asker::Us)? {
             return Err(Refusal::TooManyCases {
                 peer: name,
                 most: OPEN_MAX as u64,
-                verb: VERB.to_owned(),
+                verb: LIST_COMMAND.to_owned(),
             }
             .into());
         }
@@ -157,7 +159,7 @@ impl Task for New {
         let id = RequestId::random(tx.rng);
         let their_paths = paths
             .iter()
-            .map(|path| path_as_theirs(tx, &peer, path))
+            .map(|path| their_path(tx, &peer, path))
             .collect::<Result<_, _>>()?;
         let body = Requested {
             request: id,
@@ -173,33 +175,37 @@ impl Task for New {
         if right.brings_records() {
             let secret = XWingSecret::generate(tx.rng);
             tx.put(
-                &Slot::Secret.key(request.key(), 0),
+                &AuxiliaryRows::Secret.key(request.key(), 0),
                 &SecretRow(StoredKey::from_bytes(&secret.to_bytes())),
             );
             request.answer_key = Some(AnswerKey(secret.public().to_vec()));
         }
 
-        request.entry = Some((log::own(tx, &peer)?.log, request.send(tx, &peer)?));
+        request.entry = Some((log::load_own(tx, &peer)?.log, request.send(tx, &peer)?));
         if request.body.has_corrections() {
-            let part = corrections(tx, &peer, &paths)?;
-            Parcel::pack(tx, &request, vec![part]);
+            let part = encode_corrections(tx, &peer, &paths)?;
+            Parcel::store_outgoing(tx, &request, vec![part]);
         }
 
-        request.begin(tx)?;
-        view(tx, request)
+        request.insert(tx)?;
+        to_view(tx, request)
     }
 }
 
 /// The company's own name for a record that one of its answers brought. Any other record keeps its
 /// name.
-fn as_theirs(tx: &Tx<'_>, peer: &Relationship, own_path: &RecordPath) -> StepResult<RecordPath> {
-    let their_id = own_path.field(FieldName::known("their_id"));
+fn their_record_path(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    own_path: &RecordPath,
+) -> StepResult<RecordPath> {
+    let their_id = own_path.field(FieldName::from_literal("their_id"));
     if gift::is_given(own_path)
-        && let Some(id) = record::present(tx, &their_id)?
+        && let Some(id) = record::current_value(tx, &their_id)?
             .and_then(|id| RecordId::parse(&id.value.to_string()).ok())
     {
-        for request in Request::with(tx, peer.id)? {
-            if rows::arrived(tx, request.key())?.contains(&their_id) {
+        for request in Request::load_all_with(tx, peer.id)? {
+            if rows::load_arrived_fields(tx, request.key())?.contains(&their_id) {
                 return Ok(RecordPath {
                     kind: own_path.kind.clone(),
                     id,
@@ -210,11 +216,11 @@ fn as_theirs(tx: &Tx<'_>, peer: &Relationship, own_path: &RecordPath) -> StepRes
     Ok(own_path.clone())
 }
 
-/// Translates the text of a path like [`as_theirs`]. A selector stays as it is.
-fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<String> {
+/// Translates the text of a path like [`their_record_path`]. A selector stays as it is.
+fn their_path(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<String> {
     Ok(match path.parse() {
-        Ok(Path::Record(record)) => as_theirs(tx, peer, &record)?.to_string(),
-        Ok(Path::Field(path)) => as_theirs(tx, peer, &path.record)?
+        Ok(Path::Record(record)) => their_record_path(tx, peer, &record)?.to_string(),
+        Ok(Path::Field(path)) => their_record_path(tx, peer, &path.record)?
             .field(path.field)
             .to_string(),
         Err(_) => path.to_owned(),
@@ -222,24 +228,24 @@ fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<St
 }
 
 /// Our present values of these records and fields, as the one part of a parcel.
-fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult<Vec<u8>> {
+fn encode_corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult<Vec<u8>> {
     let mut items = Vec::new();
     for text in paths {
         let (record, fields) = match text
             .parse()
             .map_err(|error| Refusal::bad_path(text, &error))?
         {
-            Path::Record(record) => (record.clone(), record::fields(tx, &record)?),
-            Path::Field(path) => (path.record.clone(), vec![record::field(tx, &path)?]),
+            Path::Record(record) => (record.clone(), record::read_fields(tx, &record)?),
+            Path::Field(path) => (path.record.clone(), vec![record::read_field(tx, &path)?]),
         };
-        let their_record = as_theirs(tx, peer, &record)?;
+        let their_record = their_record_path(tx, peer, &record)?;
         for FieldView { path, value, .. } in fields {
-            let field = FieldName::known(path.rsplit('/').next().unwrap_or_default());
+            let field = FieldName::from_literal(path.rsplit('/').next().unwrap_or_default());
             let own_path = record.field(field.clone());
 
             // A value that could not be lent must not be sent as a correction either.
             grant::check_terms(&[Selector::Field(own_path.clone())], None, None, tx.wall())?;
-            about::refuse_another(tx, Some(peer.id), &own_path)?;
+            subject::reject_other_subject(tx, Some(peer.id), &own_path)?;
             items.push(Item {
                 path: their_record.field(field),
                 pseudonym: None,
@@ -248,7 +254,7 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult
         }
     }
 
-    match Contents::cut(items).as_slice() {
+    match Contents::split(items).as_slice() {
         [part] => Ok(part.encode()),
         _ => Err(Refusal::TooMuchToSay {}.into()),
     }
@@ -260,33 +266,37 @@ pub struct Reply {
     /// A prefix of the request's id.
     pub request: String,
     /// The step to take.
-    pub step: Step,
+    pub step: RequestStep,
     /// The reasons, which an extension, a refusal and a partial answer need.
     pub explanation: Explanation,
 }
 
 impl Reply {
     /// Returns the request, if our side may take this step now.
-    pub(crate) fn checked(&self, tx: &Tx<'_>) -> StepResult<Request> {
+    pub(crate) fn load_permitted_request(&self, tx: &Tx<'_>) -> StepResult<Request> {
         let step = self.step;
         let explanation = &self.explanation;
-        let request = Request::named(tx, &self.request)?;
-        let id = request.shown.to_string();
-        let verb = VERB.to_owned();
+        let request = Request::find_by_prefix(tx, &self.request)?;
+        let id = request.shown_id.to_string();
+        let verb = LIST_COMMAND.to_owned();
         if request.is_over() {
             return Err(Refusal::CaseIsOver { id, verb }.into());
         }
-        if request.is_ours != step.is_the_askers() {
+        if request.is_ours != step.is_taken_by_asker() {
             return Err(Refusal::OtherSidesStep { id, verb }.into());
         }
-        if step == Step::Extended && !request.can_be_extended(tx.wall()) {
+        if step == RequestStep::Extended && !request.can_be_extended(tx.wall()) {
             return Err(Refusal::CannotExtend { id }.into());
         }
 
         let is_explained = [&explanation.ground, &explanation.text]
             .iter()
             .any(|text| !text.trim().is_empty());
-        if matches!(step, Step::Extended | Step::Partly | Step::Refused) && !is_explained {
+        if matches!(
+            step,
+            RequestStep::Extended | RequestStep::Partly | RequestStep::Refused
+        ) && !is_explained
+        {
             return Err(Refusal::NeedsGround {}.into());
         }
         Ok(request)
@@ -294,13 +304,13 @@ impl Reply {
 }
 
 impl Task for Reply {
-    type Output = View;
+    type Output = RequestView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
-        let mut request = self.checked(tx)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RequestView> {
+        let mut request = self.load_permitted_request(tx)?;
         let body = Answered {
             explanation: self.explanation,
-            ..request.step(self.step, tx.wall())
+            ..request.plain_step(self.step, tx.wall())
         };
         let peer = Relationship::load(tx, request.relationship)?;
         match log::append(tx, &peer, &body, None) {
@@ -311,26 +321,28 @@ impl Task for Reply {
             Err(error) => return Err(error),
         }
 
-        request.take(tx, body)?;
-        view(tx, request)
+        request.record_step(tx, body)?;
+        to_view(tx, request)
     }
 }
 
 /// The present values of the fields that the answer to a request brought, in order of path.
 #[derive(Debug)]
-pub struct Arrived(pub String);
+pub struct ListArrivedFields(pub String);
 
-impl Task for Arrived {
+impl Task for ListArrivedFields {
     type Output = Vec<FieldView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<FieldView>> {
-        let request = Request::named(tx, &self.0)?;
-        let paths: BTreeSet<_> = rows::arrived(tx, request.key())?.into_iter().collect();
+        let request = Request::find_by_prefix(tx, &self.0)?;
+        let paths: BTreeSet<_> = rows::load_arrived_fields(tx, request.key())?
+            .into_iter()
+            .collect();
 
         // The person may have removed some since.
         paths
             .iter()
-            .map(|path| record::field(tx, path))
+            .map(|path| record::read_field(tx, path))
             .filter(|field| !matches!(field, Err(StepError::Refused(_))))
             .collect()
     }
@@ -338,33 +350,33 @@ impl Task for Arrived {
 
 /// Shows the request with this id prefix.
 #[derive(Debug)]
-pub struct Show(pub String);
+pub struct ShowRequest(pub String);
 
-impl Task for Show {
-    type Output = View;
+impl Task for ShowRequest {
+    type Output = RequestView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
-        view(tx, Request::named(tx, &self.0)?)
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RequestView> {
+        to_view(tx, Request::find_by_prefix(tx, &self.0)?)
     }
 }
 
 /// Lists requests, oldest first. A list of only incoming requests starts with the open ones, by due
 /// date.
 #[derive(Debug)]
-pub struct List {
+pub struct ListRequests {
     /// `Some(true)` lists only our requests, and `Some(false)` only incoming ones.
     pub ours: Option<bool>,
     /// The page to return.
     pub page: Page,
 }
 
-impl Task for List {
-    type Output = Listing<View>;
+impl Task for ListRequests {
+    type Output = Listing<RequestView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
-        let mut requests = Request::all(tx)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<RequestView>> {
+        let mut requests = Request::load_all(tx)?;
         requests.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
-        requests.sort_by_key(|request| (request.body.asked, request.shown));
+        requests.sort_by_key(|request| (request.body.asked, request.shown_id));
         if self.ours == Some(false) {
             requests.sort_by_cached_key(|request| {
                 if request.is_over() {
@@ -379,9 +391,9 @@ impl Task for List {
     }
 }
 
-fn list_page(tx: &Tx<'_>, page: &Page, requests: Vec<Request>) -> StepResult<Listing<View>> {
-    let Listing { items, next } = page.of(requests, |request| request.shown.long());
-    let views = items.into_iter().map(|request| view(tx, request));
+fn list_page(tx: &Tx<'_>, page: &Page, requests: Vec<Request>) -> StepResult<Listing<RequestView>> {
+    let Listing { items, next } = page.select(requests, |request| request.shown_id.long());
+    let views = items.into_iter().map(|request| to_view(tx, request));
     Ok(Listing {
         items: views.collect::<Result<_, _>>()?,
         next,
@@ -394,13 +406,13 @@ fn list_page(tx: &Tx<'_>, page: &Page, requests: Vec<Request>) -> StepResult<Lis
 pub struct ListWaiting(pub Page);
 
 impl Task for ListWaiting {
-    type Output = Listing<View>;
+    type Output = Listing<RequestView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
-        let mut requests = Request::all_open(tx)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<RequestView>> {
+        let mut requests = Request::load_all_open(tx)?;
         requests.retain(|request| !request.is_ours);
         requests.sort_by_cached_key(|request| {
-            (request.answer_due(), request.body.asked, request.shown)
+            (request.answer_due(), request.body.asked, request.shown_id)
         });
         list_page(tx, &self.0, requests)
     }

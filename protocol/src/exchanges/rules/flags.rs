@@ -1,6 +1,6 @@
 //! Flags an ask that wants more than its purpose needs, or more than the peer asked for before.
 
-use super::{Ruled, parts};
+use super::{RuleAnswer, split_selector};
 use crate::{
     model::{path::Selector, schema::Schema},
     peer::{case::Case, relationship::Relationship},
@@ -61,8 +61,8 @@ const NEEDS: &[(&str, &str)] = &[
 
 /// The category of a selector, such as `address` or `bank`. It falls back to the selector's kind.
 #[must_use]
-pub fn sort_of(selector: &Selector) -> &str {
-    match parts(selector) {
+pub fn category_of(selector: &Selector) -> &str {
+    match split_selector(selector) {
         ("contact", id, _) if id != "me" => "others",
         (_, _, "iban" | "bic") | ("account", _, "number" | "holder" | "provider" | "currency") => {
             "bank"
@@ -82,10 +82,10 @@ pub fn sort_of(selector: &Selector) -> &str {
 }
 
 /// Whether a selector is in a category that the purpose does not usually need.
-fn is_beyond(purpose: &str, selector: &Selector) -> bool {
-    let category = sort_of(selector);
+fn is_beyond_purpose(purpose: &str, selector: &Selector) -> bool {
+    let category = category_of(selector);
     // A kind that the person made up cannot be judged, unless it is sensitive.
-    let is_known = Schema::of(selector.kind()).is_some() || selector.is_delicate();
+    let is_known = Schema::for_kind(selector.kind()).is_some() || selector.is_sensitive();
     match NEEDS.iter().find(|(listed, _)| *listed == purpose) {
         Some((_, needs)) => is_known && !needs.split(' ').any(|needed| needed == category),
         None => category == "others",
@@ -95,22 +95,22 @@ fn is_beyond(purpose: &str, selector: &Selector) -> bool {
 /// The selectors that a peer asks for the first time, except in its very first ask. Asks that the
 /// person never saw do not count, or a company could ask and withdraw to make a field look
 /// familiar.
-pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
+pub(super) fn newly_asked(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
     let mut familiar = Vec::new();
     let mut waiting = Vec::new();
-    for other in Ask::with(tx, ask.relationship)?
+    for other in Ask::load_all_with(tx, ask.relationship)?
         .into_iter()
         .filter(|other| !other.is_ours())
     {
         match other.state {
             AskState::Open => waiting.push(other),
             AskState::Withdrawn => {}
-            _ if Ruled::answered(tx, ask.relationship, Some(other.id))? => {}
+            _ if RuleAnswer::exists_for(tx, ask.relationship, Some(other.id))? => {}
             _ => familiar.extend(other.selectors().cloned()),
         }
     }
 
-    let given = Grant::with(tx, ask.relationship)?
+    let given = Grant::load_all_with(tx, ask.relationship)?
         .into_iter()
         .filter(Grant::is_ours);
     familiar.extend(
@@ -142,13 +142,13 @@ pub struct Flags {
 
 /// Returns the flags of the ask with this id prefix.
 #[derive(Debug)]
-pub struct FlagsOf(pub String);
+pub struct GetFlags(pub String);
 
-impl Task for FlagsOf {
+impl Task for GetFlags {
     type Output = Flags;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Flags> {
-        let ask = Ask::named(tx, &self.0)?;
+        let ask = Ask::find_by_prefix(tx, &self.0)?;
         // An assistant asks for something else with each task.
         let is_agent =
             Relationship::load(tx, ask.relationship)?.their_profile.kind == NodeKind::Agent;
@@ -158,10 +158,10 @@ impl Task for FlagsOf {
 
         let beyond = ask
             .selectors()
-            .filter(|selector| is_beyond(ask.purpose.as_str(), selector));
+            .filter(|selector| is_beyond_purpose(ask.purpose.as_str(), selector));
         Ok(Flags {
             beyond_purpose: beyond.cloned().collect(),
-            beyond_before: new_in(tx, &ask)?,
+            beyond_before: newly_asked(tx, &ask)?,
         })
     }
 }

@@ -2,15 +2,9 @@
 //!
 //! A rule ends when its record is removed.
 
-use super::{Rule, Ruled, again};
+use super::{Rule, RuleAnswer, precedents};
 use crate::{
-    model::{
-        id::AskId,
-        path::Selector,
-        refusal::Refusal,
-        time::Timestamp,
-        value::Value,
-    },
+    model::{id::AskId, path::Selector, refusal::Refusal, time::Timestamp, value::Value},
     peer::{case::Case, relationship::Relationship},
     record::{self, SOURCE_TYPED},
     sharing::{ask::Ask, grant::Grant},
@@ -25,7 +19,7 @@ use crate::{
 
 /// A rule as people see it.
 #[derive(Debug)]
-pub struct View {
+pub struct RuleView {
     /// The id of its record.
     pub id: String,
     /// Its conditions.
@@ -41,22 +35,22 @@ pub struct View {
 }
 
 /// What a rule would lend to this peer now.
-fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreResult<Vec<Selector>> {
+fn lendable_selectors(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreResult<Vec<Selector>> {
     let mut selectors = Vec::new();
-    let precedents = again::precedents(tx, peer)?
+    let precedents = precedents::load_precedents(tx, peer)?
         .into_iter()
-        .filter(|grant| rule.is_for(grant.purpose.as_str()));
+        .filter(|grant| rule.matches_purpose(grant.purpose.as_str()));
     for lent in precedents.flat_map(|grant| grant.selectors) {
-        if rule.names(&lent.selector) && !selectors.contains(&lent.selector) {
+        if rule.matches_selector(&lent.selector) && !selectors.contains(&lent.selector) {
             selectors.push(lent.selector);
         }
     }
     Ok(selectors)
 }
 
-fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
+fn to_view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<RuleView> {
     let peer = match &rule.peer {
-        Some(long_id) => match Relationship::named(tx, long_id) {
+        Some(long_id) => match Relationship::resolve(tx, long_id) {
             Ok(peer) => (peer.id.long() == *long_id).then_some(peer),
             Err(StepError::Refused(_)) => None,
             Err(error) => return Err(error),
@@ -65,16 +59,16 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
     };
 
     let lends = match &peer {
-        Some(peer) if rule.lends => lendable(tx, peer, &rule)?,
+        Some(peer) if rule.lends => lendable_selectors(tx, peer, &rule)?,
         _ => Vec::new(),
     };
     let waiting = if rule.lends {
         Vec::new()
     } else {
-        waiting(tx, &rule)?
+        matching_open_asks(tx, &rule)?
     };
 
-    Ok(View {
+    Ok(RuleView {
         id,
         rule,
         name: peer.map(|peer| peer.petname),
@@ -84,14 +78,14 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
 }
 
 /// The open incoming asks to which a rule applies, each with its peer's petname.
-fn waiting(tx: &Tx<'_>, rule: &Rule) -> StoreResult<Vec<(AskId, String)>> {
+fn matching_open_asks(tx: &Tx<'_>, rule: &Rule) -> StoreResult<Vec<(AskId, String)>> {
     let mut waiting = Vec::new();
-    for ask in Ask::all_open(tx)? {
+    for ask in Ask::load_all_open(tx)? {
         if ask.direction == AskDirection::In && ask.state == AskState::Open && rule.applies_to(&ask)
         {
             let peer = Relationship::load(tx, ask.relationship)?;
             if peer.their_profile.kind != NodeKind::Agent && peer.state == PeerState::Paired {
-                waiting.push((ask.shown, peer.petname));
+                waiting.push((ask.shown_id, peer.petname));
             }
         }
     }
@@ -100,41 +94,44 @@ fn waiting(tx: &Tx<'_>, rule: &Rule) -> StoreResult<Vec<(AskId, String)>> {
 
 /// Adds a rule, unless an equal one exists. Its `peer` may be a petname here.
 #[derive(Debug)]
-pub struct Add(pub Rule);
+pub struct AddRule(pub Rule);
 
-impl Task for Add {
-    type Output = View;
+impl Task for AddRule {
+    type Output = RuleView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RuleView> {
         let mut rule = self.0;
-        if !rule.is_whole() {
+        if !rule.is_complete() {
             return Err(Refusal::EmptyRule {}.into());
         }
 
-        for subject in &rule.things {
+        for subject in &rule.subjects {
             check_subject(subject)?;
         }
 
         let mut company = String::new();
         if let Some(name) = rule.peer.take() {
-            let peer = Relationship::named(tx, &name)?;
+            let peer = Relationship::resolve(tx, &name)?;
             if peer.their_profile.kind == NodeKind::Agent {
                 return Err(Refusal::NoRuleForAgent { peer: name }.into());
             }
-            if rule.lends && lendable(tx, &peer, &rule)?.is_empty() {
+            if rule.lends && lendable_selectors(tx, &peer, &rule)?.is_empty() {
                 return Err(Refusal::NothingToLendAgain { peer: name }.into());
             }
             rule.peer = Some(peer.id.long());
             company = peer.petname;
         }
 
-        if let Some((id, _)) = Rule::all(tx)?.into_iter().find(|(_, other)| *other == rule) {
-            return view(tx, id, rule);
+        if let Some((id, _)) = Rule::load_all(tx)?
+            .into_iter()
+            .find(|(_, other)| *other == rule)
+        {
+            return to_view(tx, id, rule);
         }
 
         let id = format!("{:08x}", tx.rng.next_u32());
         write_record(tx, &id, &rule, company)?;
-        view(tx, id, rule)
+        to_view(tx, id, rule)
     }
 }
 
@@ -161,16 +158,16 @@ fn write_record(tx: &mut Tx<'_>, id: &str, rule: &Rule, company: String) -> Step
         // The name is stored only so that a search finds the rule.
         ("name", company),
         ("purposes", rule.purposes.join(" ")),
-        ("what", rule.things.join(" ")),
+        ("what", rule.subjects.join(" ")),
     ];
 
     for (field, text) in fields.iter().filter(|(_, text)| !text.is_empty()) {
         let path = format!("rule/{id}/{field}");
         let value = Value::text(text)
-            .checked()
+            .validated()
             .map_err(|error| Refusal::bad_value(&path, &error))?;
         let path = path.parse().expect("it is a path");
-        record::write(tx, &path, value, SOURCE_TYPED)?;
+        record::write_field(tx, &path, value, SOURCE_TYPED)?;
     }
     Ok(())
 }
@@ -185,19 +182,27 @@ pub struct RuleOutcome {
     /// The petname of the peer that asked.
     pub peer: String,
     /// The grant that it made, until the person has accepted or revoked it.
-    pub unseen: Option<Grant>,
+    pub unreviewed: Option<Grant>,
 }
 
 /// Lists the rules, and all answers that rules have given. The newest answer comes first.
 #[derive(Debug)]
-pub struct List;
+pub struct ListRules;
 
-impl Task for List {
-    type Output = (Vec<View>, Vec<RuleOutcome>);
+impl Task for ListRules {
+    type Output = (Vec<RuleView>, Vec<RuleOutcome>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut outcomes = Vec::new();
-        for (key, Ruled { rule, at, is_seen }) in tx.scan_all(&Key::table(Table::Ruled))? {
+        for (
+            key,
+            RuleAnswer {
+                rule,
+                at,
+                is_reviewed: is_seen,
+            },
+        ) in tx.scan_all(&Key::table(Table::AsksAnsweredByRules))?
+        {
             let peer = Relationship::load(tx, key.relationship_id())?;
             let ask = Ask::find(tx, peer.id, AskId::from_bytes(key.last_id()))?;
             let unreviewed = match ask.and_then(|ask| ask.grant) {
@@ -207,20 +212,20 @@ impl Task for List {
 
             // A company cannot hide a grant by giving it back or by leaving.
             let unreviewed = unreviewed.filter(|grant| {
-                grant.given_back || !peer.gets_values() || !grant.live_selectors().is_empty()
+                grant.given_back || !peer.may_receive_values() || !grant.live_indexes().is_empty()
             });
             outcomes.push(RuleOutcome {
                 rule,
                 at,
                 peer: peer.petname,
-                unseen: unreviewed,
+                unreviewed,
             });
         }
 
         outcomes.sort_by_key(|outcome| std::cmp::Reverse(outcome.at));
-        let mut views: Vec<View> = Rule::all(tx)?
+        let mut views: Vec<RuleView> = Rule::load_all(tx)?
             .into_iter()
-            .map(|(id, rule)| view(tx, id, rule))
+            .map(|(id, rule)| to_view(tx, id, rule))
             .collect::<Result<_, _>>()?;
         views.sort_by_cached_key(|view| (view.rule.lends, view.name.is_none(), view.name.clone()));
         Ok((views, outcomes))
@@ -230,18 +235,18 @@ impl Task for List {
 /// Records that the person has reviewed and accepted the grant with this id prefix, which a rule
 /// made.
 #[derive(Debug)]
-pub struct Seen(pub String);
+pub struct MarkReviewed(pub String);
 
-impl Task for Seen {
+impl Task for MarkReviewed {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let grant = Grant::named_among(tx, &self.0, Grant::is_ours)?;
+        let grant = Grant::find_by_prefix_where(tx, &self.0, Grant::is_ours)?;
         let Some(ask) = grant.ask else { return Ok(()) };
 
-        let key = Ruled::prefix(grant.relationship).and(ask.as_bytes());
-        if let Some(mut row) = tx.get::<Ruled>(&key)? {
-            row.is_seen = true;
+        let key = RuleAnswer::prefix(grant.relationship).join(ask.as_bytes());
+        if let Some(mut row) = tx.get::<RuleAnswer>(&key)? {
+            row.is_reviewed = true;
             tx.put(&key, &row);
         }
         Ok(())
@@ -250,15 +255,15 @@ impl Task for Seen {
 
 /// The companies to which a rule could lend, by name, each with what it would get.
 #[derive(Debug)]
-pub struct Lendable;
+pub struct ListLendable;
 
-impl Task for Lendable {
+impl Task for ListLendable {
     type Output = Vec<(String, Vec<Selector>)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut companies = Vec::new();
-        for peer in Relationship::all(tx)? {
-            let selectors = lendable(tx, &peer, &Rule::default())?;
+        for peer in Relationship::load_all(tx)? {
+            let selectors = lendable_selectors(tx, &peer, &Rule::default())?;
             if !selectors.is_empty() {
                 companies.push((peer.petname, selectors));
             }

@@ -7,7 +7,7 @@ use crate::{
         path::{FieldName, Kind, RecordPath},
         value::Value,
     },
-    peer::{about, log, relationship::Relationship},
+    peer::{log, relationship::Relationship, subject},
     record::{self, SOURCE_TYPED},
     step::{
         command::{ExportedRecord, FieldView, Listing, Page},
@@ -28,18 +28,18 @@ const EXPORTED_AT_ONCE: usize = 200;
 
 /// A stored message with its peer.
 #[derive(Debug)]
-pub(crate) struct Stored {
+pub(crate) struct StoredMessage {
     peer: RelationshipId,
     message: Message,
     /// Its id as a record.
     pub(crate) id: String,
 }
 
-impl Stored {
+impl StoredMessage {
     fn new(peer: &Relationship, message: Message) -> Self {
         // A number can come twice after a restore, and each relationship has the same numbers.
         let unique_id = format!("{}.{}", message.number, message.at.as_millis());
-        let id = peer.pseudonym(&path(&unique_id)).long();
+        let id = peer.pseudonym(&record_path(&unique_id)).long();
         Self {
             peer: peer.id,
             message,
@@ -48,8 +48,8 @@ impl Stored {
     }
 
     /// The whole thread, oldest first.
-    pub(crate) fn all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Self>> {
-        let rows = tx.rows::<Message>(&Key::messages_of(peer.id))?;
+    pub(crate) fn load_all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Self>> {
+        let rows = tx.scan_values::<Message>(&Key::messages_of(peer.id))?;
         Ok(rows
             .into_iter()
             .rev()
@@ -78,14 +78,14 @@ impl Stored {
     /// there.
     pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let key = Key::message(self.peer, self.message.number);
-        let thread = Thread::of(tx, self.peer)?;
+        let thread = Thread::load_or_default(tx, self.peer)?;
         tx.delete(&key);
         if let Some((sequence, _)) = thread
             .recent
             .iter()
             .find(|(_, number)| *number == self.message.number)
         {
-            let own_log = log::own(tx, &Relationship::load(tx, self.peer)?)?.log;
+            let own_log = log::load_own(tx, &Relationship::load(tx, self.peer)?)?.log;
             log::drop_payload(tx, self.peer.scope(own_log), *sequence);
         }
 
@@ -97,14 +97,14 @@ impl Stored {
             }
             .save(tx, self.peer)?;
         }
-        Job::reseal(tx, key.bucket())
+        Job::schedule_reseal(tx, key.bucket())
     }
 
     /// Converts it for the export. Returns `None` if importing an earlier export has made a record
     /// of it, which is exported instead.
-    fn exported(self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Option<ExportedRecord>> {
-        let record = path(&self.id);
-        if record::present(tx, &record.field(FieldName::known("text")))?.is_some() {
+    fn into_exported(self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Option<ExportedRecord>> {
+        let record = record_path(&self.id);
+        if record::current_value(tx, &record.field(FieldName::from_literal("text")))?.is_some() {
             return Ok(None);
         }
 
@@ -113,21 +113,21 @@ impl Stored {
 
         let mut fields = Vec::new();
         for (name, value) in values {
-            let name = FieldName::known(name);
+            let name = FieldName::from_literal(name);
             let path = record.field(name.clone()).text();
             let view = FieldView::new(path, value, 1, self.message.at, SOURCE_TYPED.to_owned());
             fields.push((name, view));
         }
 
         let mut exported = ExportedRecord::new(record, fields);
-        if about::is_companys(tx)? {
-            exported.about = Some(about::word_for(tx, peer.id)?);
+        if subject::is_company(tx)? {
+            exported.about = Some(subject::unambiguous_name(tx, peer.id)?);
         }
         Ok(Some(exported))
     }
 }
 
-fn path(id: &str) -> RecordPath {
+fn record_path(id: &str) -> RecordPath {
     format!("{KIND}/{id}")
         .parse()
         .expect("an id is a plain name")
@@ -159,7 +159,7 @@ pub(crate) fn export(
 
     let mut last = cursor.and_then(|cursor| {
         let (peer, number) = cursor.split_once(':')?;
-        Some((RelationshipId::whole(peer)?, number.parse::<u64>().ok()?))
+        Some((RelationshipId::parse(peer)?, number.parse::<u64>().ok()?))
     });
     let limit = page.limit.min(listing.items.len() + EXPORTED_AT_ONCE);
     loop {
@@ -188,7 +188,7 @@ pub(crate) fn export(
             last = Some((peer.id, message.number));
             listing
                 .items
-                .extend(Stored::new(&peer, message).exported(tx, &peer)?);
+                .extend(StoredMessage::new(&peer, message).into_exported(tx, &peer)?);
         }
     }
 }

@@ -3,14 +3,16 @@
 use super::{KIND, Message, MessageState, Thread};
 use crate::{
     model::{
-        audit::Deed,
+        audit::AuditAction,
         id::{LogId, RelationshipId},
         limits::{MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, TEXT_MAX_BYTES},
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, chosen::Chosen, log, petname::EVERYBODY, relationship::Relationship},
-    sharing::{audit, status::Evidence},
+    peer::{
+        chosen_labels::ChosenLabels, log, petname::EVERYBODY, relationship::Relationship, subject,
+    },
+    sharing::{audit, status::DeliveryEvidence},
     step::{
         command::{Delivery, Listing, Page, PeerState},
         table::{Key, Table},
@@ -21,14 +23,14 @@ use crate::{
 
 /// Writes to one peer, which also answers what it wrote. The output is the message's number.
 #[derive(Debug)]
-pub struct Write {
+pub struct WriteMessage {
     /// The peer's petname.
     pub peer: String,
     /// Plain text of at most [`TEXT_MAX_BYTES`], which must not be blank.
     pub text: String,
 }
 
-impl Task for Write {
+impl Task for WriteMessage {
     type Output = u64;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<u64> {
@@ -36,16 +38,16 @@ impl Task for Write {
             return Err(Refusal::MessageToEverybody {}.into());
         }
 
-        let peer = Relationship::paired(tx, &self.peer)?;
+        let peer = Relationship::resolve_paired(tx, &self.peer)?;
         let text = self.text.trim().to_owned();
-        audit::note_deed(tx, peer.id, Deed::Wrote);
+        audit::note_action(tx, peer.id, AuditAction::Wrote);
         if text.is_empty() {
             return Err(Refusal::EmptyMessage {}.into());
         }
         Refusal::check_length("text", &text, TEXT_MAX_BYTES)?;
 
-        let mut thread = Thread::of(tx, peer.id)?;
-        if thread.sent >= MESSAGES_SENT_A_DAY {
+        let mut thread = Thread::load_or_default(tx, peer.id)?;
+        if thread.sent_today >= MESSAGES_SENT_A_DAY {
             return Err(Refusal::TooManyMessages {
                 peer: peer.petname,
                 most: MESSAGES_SENT_A_DAY.into(),
@@ -57,7 +59,7 @@ impl Task for Write {
         let waiting = if is_paused {
             thread.unsent.len()
         } else {
-            thread.waiting(tx, &peer)?.len()
+            thread.unacknowledged(tx, &peer)?.len()
         };
         if waiting >= MESSAGES_WAITING_MAX {
             return Err(Refusal::MessagesWait {
@@ -67,7 +69,7 @@ impl Task for Write {
             .into());
         }
 
-        let number = thread.last + 1;
+        let number = thread.last_number + 1;
         let mut message = Message {
             number,
             at: tx.wall(),
@@ -77,7 +79,7 @@ impl Task for Write {
         };
         if is_paused {
             thread.unsent.push(number);
-            tx.touch(peer.id);
+            tx.note_has_news(peer.id);
         } else {
             thread.send(tx, &peer, &mut message)?;
         }
@@ -101,8 +103,8 @@ impl Task for Mute {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let peer = Relationship::named(tx, &self.peer)?.id;
-        let mut thread = Thread::of(tx, peer)?;
+        let peer = Relationship::resolve(tx, &self.peer)?.id;
+        let mut thread = Thread::load_or_default(tx, peer)?;
         thread.is_muted = self.is_muted;
         if self.is_muted {
             thread.awaits_answer = false;
@@ -113,14 +115,14 @@ impl Task for Mute {
 
 /// Notes that what this peer wrote needs no answer. The peer is not notified.
 #[derive(Debug)]
-pub struct NeedsNoAnswer(pub String);
+pub struct MarkNoAnswerNeeded(pub String);
 
-impl Task for NeedsNoAnswer {
+impl Task for MarkNoAnswerNeeded {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let peer = Relationship::named(tx, &self.0)?.id;
-        let mut thread = Thread::of(tx, peer)?;
+        let peer = Relationship::resolve(tx, &self.0)?.id;
+        let mut thread = Thread::load_or_default(tx, peer)?;
         thread.awaits_answer = false;
         Ok(thread.save(tx, peer)?)
     }
@@ -139,7 +141,7 @@ pub struct ThreadPage {
 
 /// Reads the messages that are older than the number `before`, or else the newest.
 #[derive(Debug)]
-pub struct Show {
+pub struct ShowThread {
     /// The peer's petname.
     pub peer: String,
     /// The number of the oldest message of the previous page.
@@ -148,14 +150,14 @@ pub struct Show {
     pub limit: usize,
 }
 
-impl Task for Show {
+impl Task for ShowThread {
     type Output = ThreadPage;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ThreadPage> {
-        let peer = Relationship::named(tx, &self.peer)?;
-        let thread = Thread::of(tx, peer.id)?;
-        let evidence = Evidence::of(tx, &peer)?;
-        let own_log = log::own(tx, &peer)?.log;
+        let peer = Relationship::resolve(tx, &self.peer)?;
+        let thread = Thread::load_or_default(tx, peer.id)?;
+        let evidence = DeliveryEvidence::load(tx, &peer)?;
+        let own_log = log::load_own(tx, &peer)?.log;
 
         let after = self.before.map(|number| Key::message(peer.id, number));
         let rows = tx.scan::<Message>(
@@ -173,14 +175,20 @@ impl Task for Show {
             limit: self.limit,
             after: None,
         };
-        let messages = page.cut(messages, |message| message.number.to_string());
+        let messages = page.collect(messages, |message| message.number.to_string());
 
         if messages
             .items
             .iter()
             .any(|message| message.state == MessageState::Received)
         {
-            audit::note(tx, peer.id, Deed::Read, None, [format!("{KIND}/*/text")]);
+            audit::note(
+                tx,
+                peer.id,
+                AuditAction::Read,
+                None,
+                [format!("{KIND}/*/text")],
+            );
         }
         Ok(ThreadPage {
             awaits_answer: thread.awaits_answer,
@@ -196,11 +204,11 @@ impl Thread {
         &self,
         number: u64,
         peer: &Relationship,
-        evidence: &Evidence,
+        evidence: &DeliveryEvidence,
         own_log: LogId,
     ) -> MessageState {
         if let Some((sequence, _)) = self.recent.iter().find(|(_, sent)| *sent == number) {
-            return match evidence.of_entry((own_log, *sequence)) {
+            return match evidence.entry_delivery((own_log, *sequence)) {
                 Delivery::Queued => MessageState::Waiting,
                 Delivery::Kept => MessageState::Kept,
                 _ => MessageState::Delivered,
@@ -237,34 +245,37 @@ pub struct ThreadView {
 /// Lists the threads that await an answer, and then the others, each newest first. The cursor is a
 /// relationship's id.
 #[derive(Debug)]
-pub struct List {
+pub struct ListThreads {
     /// Whether to list only those that await an answer.
     pub only_awaiting: bool,
     /// The page to return.
     pub page: Page,
 }
 
-impl Task for List {
+impl Task for ListThreads {
     type Output = Listing<ThreadView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<ThreadView>> {
-        let after = match self.page.after.as_deref().and_then(RelationshipId::whole) {
-            Some(id) => Thread::of(tx, id)?.index_key(id),
+        let after = match self.page.after.as_deref().and_then(RelationshipId::parse) {
+            Some(id) => Thread::load_or_default(tx, id)?.index_key(id),
             None => None,
         };
         let prefix = if self.only_awaiting {
             Key::awaiting_threads()
         } else {
-            Key::table(Table::ThreadPlaces)
+            Key::table(Table::ThreadOrder)
         };
-        let is_company = about::is_companys(tx)?;
+        let is_company = subject::is_company(tx)?;
         let mut views = Vec::new();
 
         for (key, _) in tx.scan_raw(&prefix, after.as_ref(), self.page.limit.saturating_add(1))? {
             let id = RelationshipId::from_bytes(key.last_id());
             let peer = Relationship::load(tx, id)?.petname;
-            let thread = Thread::of(tx, id)?;
-            let self_named = is_company && Chosen::of(tx, id)?.words().all(|word| word != peer);
+            let thread = Thread::load_or_default(tx, id)?;
+            let self_named = is_company
+                && ChosenLabels::load_or_default(tx, id)?
+                    .labels()
+                    .all(|word| word != peer);
             if let Some((_, at)) = thread.listed {
                 views.push(ThreadView {
                     id,
@@ -276,6 +287,6 @@ impl Task for List {
                 });
             }
         }
-        Ok(self.page.cut(views.into_iter(), |view| view.id.long()))
+        Ok(self.page.collect(views.into_iter(), |view| view.id.long()))
     }
 }

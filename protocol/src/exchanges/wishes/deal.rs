@@ -15,9 +15,9 @@ use allod_crypto::Zeroizing;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    compared,
-    plan::plan,
-    row::{Deal, DealState, Failure, Invited, KEPT, Route, Source, WishRow},
+    comparison,
+    plan::plan_choice,
+    row::{Deal, DealFailure, DealState, OfferSource, RETENTION, Route, SentInvitation, WishRow},
 };
 use crate::{
     exchanges::offers::Chosen,
@@ -25,27 +25,27 @@ use crate::{
         codec::Coded,
         id::{GrantId, InvitationId, RelationshipId},
         limits::{INVITATION_LIFETIME_MAX, PENDING_LIFETIME},
-        market::{IntentId, MarketUrl},
+        market::{MarketUrl, WishId},
         path::{FieldPath, Selector},
         refusal::Refusal,
         time::Timestamp,
     },
     peer::{
-        capabilities::unless_too_old,
+        capabilities::ignore_peer_too_old,
         case::Case,
         log,
-        pairing::{by_offer, invitation::Awaited},
+        pairing::{by_offer, invitation::AwaitedSeller},
         relationship::Relationship,
         watch_event,
     },
     sharing::{
         agreement,
         clauses::are_same,
-        grant::{Terms, check_terms},
+        grant::{GrantTerms, check_terms},
         lending::check_lendable,
         terms::{
-            Proposal, Propose, State,
-            choice::{Choose, Loan, Standing},
+            NegotiationState, Proposal, Propose,
+            choice::{ChooseTerms, PlannedGrant, TermsStatus},
         },
     },
     step::{
@@ -66,13 +66,13 @@ use crate::{
 const WAIT_MAX: Duration = Duration::from_secs(3 * 86_400);
 
 /// What a choice needs of the engine's memory.
-pub(crate) trait Means {
+pub(crate) trait DealContext {
     /// Opens an invitation that names only boxes at these markets, and admits only this seller.
     /// Returns its bytes too.
     fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,
-        awaited: Awaited,
+        awaited: AwaitedSeller,
         at: &[MarketUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)>;
 
@@ -81,26 +81,26 @@ pub(crate) trait Means {
         &mut self,
         tx: &mut Tx<'_>,
         peer: &Relationship,
-        terms: Terms,
+        terms: GrantTerms,
     ) -> StepResult<GrantId>;
 }
 
 /// The wishes whose choice waits, so that a peer's message need not read all wishes.
 #[derive(Default, Serialize, Deserialize)]
-struct Waiting(Vec<IntentId>);
+struct WaitingChoices(Vec<WishId>);
 
-impl Coded for Waiting {}
+impl Coded for WaitingChoices {}
 
-impl Waiting {
-    fn all(tx: &Tx<'_>) -> StoreResult<Vec<IntentId>> {
+impl WaitingChoices {
+    fn load(tx: &Tx<'_>) -> StoreResult<Vec<WishId>> {
         Ok(tx.get::<Self>(&Key::meta("choices"))?.unwrap_or_default().0)
     }
 
     /// Adds a wish to the list or removes it, according to whether its choice waits.
-    fn note(tx: &mut Tx<'_>, wish: &WishRow) -> StoreResult<()> {
-        let mut ids = Self::all(tx)?;
+    fn update(tx: &mut Tx<'_>, wish: &WishRow) -> StoreResult<()> {
+        let mut ids = Self::load(tx)?;
         ids.retain(|id| *id != wish.id);
-        if wish.is_waiting() {
+        if wish.has_waiting_choice() {
             ids.push(wish.id);
         }
         tx.put(&Key::meta("choices"), &Self(ids));
@@ -112,15 +112,15 @@ impl Waiting {
 /// whether all is lent.
 pub(crate) fn choose(
     tx: &mut Tx<'_>,
-    context: &mut impl Means,
+    context: &mut impl DealContext,
     choice: ChooseOffer,
 ) -> StepResult<(Option<RelationshipId>, bool)> {
     let has_named_fields = choice.only.is_some();
-    let (mut wish, offer, plan) = plan(tx, choice)?;
+    let (mut wish, offer, plan) = plan_choice(tx, choice)?;
 
     for path in &plan.lends {
         let selector = Selector::Field(path.clone());
-        if !has_named_fields && selector.is_delicate() {
+        if !has_named_fields && selector.is_sensitive() {
             return Err(Refusal::OfferAsksDelicate {
                 id: offer.id.to_string(),
                 path: path.to_string(),
@@ -141,24 +141,24 @@ pub(crate) fn choose(
         state: DealState::AwaitsSeller,
         peer: None,
         invited: None,
-        wasted: 0,
+        wasted_invitations: 0,
     };
-    wish.wake_at(tx, deal.waits_until());
+    wish.set_deadline(tx, deal.waits_until());
     wish.deal = Some(deal);
 
     advance(tx, context, &mut wish)?;
-    Waiting::note(tx, &wish)?;
+    WaitingChoices::update(tx, &wish)?;
     wish.save(tx);
 
     let seller = wish.deal.as_ref().and_then(|deal| deal.peer);
-    Ok((seller, !wish.is_waiting()))
+    Ok((seller, !wish.has_waiting_choice()))
 }
 
 impl Deal {
     /// The entry that informs the seller of this choice, or that it has failed.
-    fn entry(&self) -> Chosen {
+    fn to_entry(&self) -> Chosen {
         let offer = match self.offer.source {
-            Source::Peer { id, .. } => id,
+            OfferSource::Peer { id, .. } => id,
             _ => self.offer.id,
         };
         let stands = !matches!(self.state, DealState::Failed(_));
@@ -183,15 +183,15 @@ impl Deal {
         let Some(invited) = &self.invited else {
             return Ok(None);
         };
-        let (_, invitee) = by_offer::progress(tx, invited.id)?;
+        let (_, invitee) = by_offer::invitation_progress(tx, invited.id)?;
         Ok(invitee)
     }
 
     /// Whether this peer is the seller, or has used the invitation.
-    fn is_with(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    fn involves(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         let is_seller = match self.peer {
             Some(id) => id == peer.id,
-            None => self.offer.is_of(peer),
+            None => self.offer.is_made_by(peer),
         };
         Ok(is_seller
             || self
@@ -199,24 +199,27 @@ impl Deal {
                 .is_some_and(|invitee| invitee.id == peer.id))
     }
 
-    fn seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
+    fn find_seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
         match self.peer {
             Some(id) => Relationship::find(tx, id),
-            None => self.offer.seller(tx),
+            None => self.offer.find_seller(tx),
         }
     }
 
     /// Why it may wait no longer. `None` if it may.
-    fn lapse(&self, tx: &Tx<'_>) -> StoreResult<Option<Failure>> {
+    fn find_failure(&self, tx: &Tx<'_>) -> StoreResult<Option<DealFailure>> {
         if self.waits_until() <= tx.wall() {
             return Ok(Some(if self.offer.offer.until <= tx.wall() {
-                Failure::OfferEnded
+                DealFailure::OfferEnded
             } else {
-                Failure::TimedOut
+                DealFailure::TimedOut
             }));
         }
-        if self.offer.is_blocked(tx, &compared::blocked(tx)?)? {
-            return Ok(Some(Failure::Cancelled));
+        if self
+            .offer
+            .is_blocked(tx, &comparison::load_blocked_domains(tx)?)?
+        {
+            return Ok(Some(DealFailure::Cancelled));
         }
 
         // One consent makes one relationship at most, and none if the user was shown that it exists
@@ -225,32 +228,32 @@ impl Deal {
             .invitee(tx)?
             .filter(|peer| peer.state != PeerState::Pending);
         let awaits_stranger = invitee.is_none() && !self.route.theirs.is_empty();
-        if awaits_stranger || self.seller(tx)?.is_some() {
+        if awaits_stranger || self.find_seller(tx)?.is_some() {
             return Ok(None);
         }
 
-        let is_unproven = invitee.is_some_and(|peer| !self.offer.is_of(&peer));
+        let is_unproven = invitee.is_some_and(|peer| !self.offer.is_made_by(&peer));
         Ok(Some(if is_unproven {
-            Failure::Unproven
+            DealFailure::Unproven
         } else {
-            Failure::SellerGone
+            DealFailure::SellerGone
         }))
     }
 
     fn cancel_invitation(&mut self, tx: &mut Tx<'_>) {
         if let Some(invited) = self.invited.take() {
-            tx.note(Note::Uninvited(invited.id));
+            tx.note(Note::InvitationDropped(invited.id));
         }
     }
 
     /// Makes sure that an invitation is on its way. Returns when to look again.
-    fn invite(
+    fn ensure_invited(
         &mut self,
         tx: &mut Tx<'_>,
-        context: &mut impl Means,
-        wish: IntentId,
+        context: &mut impl DealContext,
+        wish: WishId,
     ) -> StepResult<Timestamp> {
-        let Source::Market {
+        let OfferSource::Market {
             seller,
             inbox,
             hash,
@@ -264,10 +267,11 @@ impl Deal {
         };
 
         if let Some(invited) = &self.invited {
-            let (is_open, invitee) = by_offer::progress(tx, invited.id)?;
+            let (is_open, invitee) = by_offer::invitation_progress(tx, invited.id)?;
             // Whoever uses up one invitation after another must not spend our allowance at the
             // market.
-            let pause = INVITATION_LIFETIME_MAX.min(Duration::from_secs(60 << self.wasted.min(6)));
+            let pause = INVITATION_LIFETIME_MAX
+                .min(Duration::from_secs(60 << self.wasted_invitations.min(6)));
             let renewal = match invitee {
                 Some(pending) => pending.since.after(PENDING_LIFETIME),
                 None if is_open => invited.at.after(INVITATION_LIFETIME_MAX),
@@ -278,12 +282,12 @@ impl Deal {
                 return Ok(renewal);
             }
             if !is_open {
-                self.wasted = self.wasted.saturating_add(1);
+                self.wasted_invitations = self.wasted_invitations.saturating_add(1);
             }
         }
 
         let (id, invitation) =
-            context.invite_seller(tx, Awaited { seller, wish }, &self.route.theirs)?;
+            context.invite_seller(tx, AwaitedSeller { seller, wish }, &self.route.theirs)?;
         let sealed = Choice {
             offer: hash,
             invitation,
@@ -292,18 +296,22 @@ impl Deal {
         let post = Post::Choice(sealed.ok_or(Refusal::BadOffer {})?).encode();
         self.cancel_invitation(tx);
 
-        self.invited = Some(Invited {
+        self.invited = Some(SentInvitation {
             id,
             at: tx.wall(),
             post,
             posted: Vec::new(),
         });
-        watch_event::at_home(tx, "choice_due", wish);
+        watch_event::emit(tx, "choice_due", wish);
         Ok(tx.wall().after(INVITATION_LIFETIME_MAX))
     }
 
     /// The agreement to lend under. If there is none yet, the user's terms are proposed.
-    fn agreement(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Option<Hash>> {
+    fn negotiate_agreement(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+    ) -> StepResult<Option<Hash>> {
         let declined = || Refusal::TermsDeclined {
             peer: peer.petname.clone(),
         };
@@ -311,12 +319,12 @@ impl Deal {
             DealState::AwaitsTerms(id) => Proposal::find(tx, peer.id, id)?.ok_or_else(declined)?,
             _ => match self.find_or_propose_terms(tx, peer)? {
                 Some(proposal) => proposal,
-                None => return Ok(Some(agreement::built_in())),
+                None => return Ok(Some(agreement::built_in_hash())),
             },
         };
 
         self.state = DealState::AwaitsTerms(proposal.body.id());
-        if proposal.body.state() == State::Declined {
+        if proposal.body.state() == NegotiationState::Declined {
             return Err(declined().into());
         }
         Ok(proposal.agreement)
@@ -329,8 +337,8 @@ impl Deal {
         tx: &mut Tx<'_>,
         peer: &Relationship,
     ) -> StepResult<Option<Proposal>> {
-        let choose = Choose {
-            loan: Loan::Unasked {
+        let choose = ChooseTerms {
+            grant: PlannedGrant::Unasked {
                 peer: peer.id.long(),
                 purpose: self.offer.offer.purpose.clone(),
             },
@@ -338,23 +346,25 @@ impl Deal {
             propose: false,
         };
         let choice = choose.run(tx)?;
-        if !are_same(&choice.mine.clauses, &self.clauses) {
+        if !are_same(&choice.preferred.clauses, &self.clauses) {
             let name = self.terms.clone();
             return Err(Refusal::NoSuchTerms { name }.into());
         }
 
-        match choice.standing {
-            Standing::BuiltIn => Ok(None),
-            Standing::Proposed(known) if known.body.state() != State::Declined => Ok(Some(*known)),
-            Standing::Proposed(_) | Standing::Unsent { .. } => {
+        match choice.status {
+            TermsStatus::BuiltIn => Ok(None),
+            TermsStatus::Proposed(known) if known.body.state() != NegotiationState::Declined => {
+                Ok(Some(*known))
+            }
+            TermsStatus::Proposed(_) | TermsStatus::Unsent { .. } => {
                 let propose = Propose {
                     peer: peer.id.long(),
-                    terms: choice.mine.name,
+                    terms: choice.preferred.name,
                     until: None,
                 };
                 Ok(Some(propose.run(tx)?.proposal))
             }
-            Standing::Differs | Standing::CannotSign => {
+            TermsStatus::Differs | TermsStatus::CannotSign => {
                 let peer = peer.petname.clone();
                 Err(Refusal::TermsCannotBeSigned { peer }.into())
             }
@@ -365,14 +375,14 @@ impl Deal {
     fn lend(
         &mut self,
         tx: &mut Tx<'_>,
-        context: &mut impl Means,
+        context: &mut impl DealContext,
         peer: &Relationship,
     ) -> StepResult<Option<Vec<GrantId>>> {
         let mut grants = Vec::new();
         if self.lends.is_empty() {
             return Ok(Some(grants));
         }
-        let Some(agreement) = self.agreement(tx, peer)? else {
+        let Some(agreement) = self.negotiate_agreement(tx, peer)? else {
             return Ok(None);
         };
 
@@ -392,7 +402,7 @@ impl Deal {
                 .collect();
             if !selectors.is_empty() {
                 let purpose = offer.purpose.clone();
-                let terms = Terms {
+                let terms = GrantTerms {
                     selectors,
                     purpose,
                     mode,
@@ -409,14 +419,14 @@ impl Deal {
 }
 
 /// Takes a waiting choice as far as it can go. The caller saves the wish.
-fn advance(tx: &mut Tx<'_>, context: &mut impl Means, wish: &mut WishRow) -> StepResult<()> {
+fn advance(tx: &mut Tx<'_>, context: &mut impl DealContext, wish: &mut WishRow) -> StepResult<()> {
     let Some(deal) = wish.deal.as_mut() else {
         return Ok(());
     };
 
-    let Some(peer) = deal.seller(tx)? else {
-        let retry_at = deal.invite(tx, context, wish.id)?;
-        wish.wake_at(tx, retry_at);
+    let Some(peer) = deal.find_seller(tx)? else {
+        let retry_at = deal.ensure_invited(tx, context, wish.id)?;
+        wish.set_deadline(tx, retry_at);
         return Ok(());
     };
 
@@ -424,17 +434,17 @@ fn advance(tx: &mut Tx<'_>, context: &mut impl Means, wish: &mut WishRow) -> Ste
     deal.route = Route::default();
     match peer.state {
         PeerState::Closed => return Err(Refusal::PeerClosed { peer: peer.petname }.into()),
-        PeerState::Frozen => return Err(peer.why_frozen().into()),
-        _ if !peer.gets_values() => return Ok(()),
+        PeerState::Frozen => return Err(peer.frozen_refusal().into()),
+        _ if !peer.may_receive_values() => return Ok(()),
         _ => {}
     }
     if deal.peer.replace(peer.id).is_none() {
-        log::append(tx, &peer, &deal.entry(), None)?;
+        log::append(tx, &peer, &deal.to_entry(), None)?;
     }
 
     if let Some(grants) = deal.lend(tx, context, &peer)? {
         deal.state = DealState::Lent(grants);
-        watch_event::of_case(tx, &peer, "choice_lent", wish.id);
+        watch_event::emit_for_case(tx, &peer, "choice_lent", wish.id);
         wish.end(tx)?;
     }
     Ok(())
@@ -442,10 +452,10 @@ fn advance(tx: &mut Tx<'_>, context: &mut impl Means, wish: &mut WishRow) -> Ste
 
 /// Ends a waiting choice without a grant, and notifies a seller who knew of it. The caller saves
 /// the wish.
-pub(super) fn give_up(
+pub(super) fn fail_choice(
     tx: &mut Tx<'_>,
     wish: &mut WishRow,
-    failure_reason: Failure,
+    failure_reason: DealFailure,
 ) -> StepResult<()> {
     let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) else {
         return Ok(());
@@ -456,35 +466,39 @@ pub(super) fn give_up(
     if let Some(peer) = Relationship::find_optional(tx, deal.peer)?
         && matches!(peer.state, PeerState::Paired | PeerState::Restored)
     {
-        unless_too_old(log::append(tx, &peer, &deal.entry(), None))?;
+        ignore_peer_too_old(log::append(tx, &peer, &deal.to_entry(), None))?;
     }
-    if failure_reason != Failure::Cancelled {
-        watch_event::at_home(tx, "choice_failed", wish.id);
+    if failure_reason != DealFailure::Cancelled {
+        watch_event::emit(tx, "choice_failed", wish.id);
     }
-    Ok(Waiting::note(tx, wish)?)
+    Ok(WaitingChoices::update(tx, wish)?)
 }
 
 /// Does what is due for a wish: its choice, its end, or its removal. A refusal here would block a
 /// peer's log or a timer, so it ends the choice instead.
-pub(crate) fn tend(tx: &mut Tx<'_>, context: &mut impl Means, id: IntentId) -> StepResult<()> {
+pub(crate) fn handle_due(
+    tx: &mut Tx<'_>,
+    context: &mut impl DealContext,
+    id: WishId,
+) -> StepResult<()> {
     let Some(mut wish) = WishRow::find(tx, id)? else {
         return Ok(());
     };
 
     if let Some(deal) = &wish.deal
         && deal.state.is_waiting()
-        && let Some(failure_reason) = deal.lapse(tx)?
+        && let Some(failure_reason) = deal.find_failure(tx)?
     {
-        give_up(tx, &mut wish, failure_reason)?;
+        fail_choice(tx, &mut wish, failure_reason)?;
         wish.save(tx);
     }
 
-    if wish.is_waiting() {
+    if wish.has_waiting_choice() {
         let before = Zeroizing::new(wish.encode());
-        match tx.attempt(|tx| advance(tx, context, &mut wish)) {
+        match tx.with_savepoint(|tx| advance(tx, context, &mut wish)) {
             Ok(()) if Zeroizing::new(wish.encode()) == before => {}
             Ok(()) => {
-                Waiting::note(tx, &wish)?;
+                WaitingChoices::update(tx, &wish)?;
                 wish.save(tx);
             }
             Err(StepError::Refused(refusal)) => {
@@ -492,9 +506,9 @@ pub(crate) fn tend(tx: &mut Tx<'_>, context: &mut impl Means, id: IntentId) -> S
                     return Ok(());
                 };
                 wish = stored;
-                match failure(&refusal) {
-                    Some(failure_reason) => give_up(tx, &mut wish, failure_reason)?,
-                    None => wish.wake_at(tx, tx.wall().after(PENDING_LIFETIME)),
+                match failure_for(&refusal) {
+                    Some(failure_reason) => fail_choice(tx, &mut wish, failure_reason)?,
+                    None => wish.set_deadline(tx, tx.wall().after(PENDING_LIFETIME)),
                 }
                 wish.save(tx);
             }
@@ -504,12 +518,14 @@ pub(crate) fn tend(tx: &mut Tx<'_>, context: &mut impl Means, id: IntentId) -> S
 
     match wish.ended {
         None if wish.until <= tx.wall() => {
-            watch_event::at_home(tx, "intent_changed", id);
+            watch_event::emit(tx, "intent_changed", id);
             wish.end(tx)
         }
-        Some(at) if at.after(KEPT) <= tx.wall() && !wish.is_waiting() => Ok(wish.remove(tx)?),
-        Some(at) if at.after(KEPT) <= tx.wall() => {
-            wish.wake_at(tx, tx.wall().after(KEPT));
+        Some(at) if at.after(RETENTION) <= tx.wall() && !wish.has_waiting_choice() => {
+            Ok(wish.remove(tx)?)
+        }
+        Some(at) if at.after(RETENTION) <= tx.wall() => {
+            wish.set_deadline(tx, tx.wall().after(RETENTION));
             Ok(())
         }
         _ => Ok(()),
@@ -517,23 +533,23 @@ pub(crate) fn tend(tx: &mut Tx<'_>, context: &mut impl Means, id: IntentId) -> S
 }
 
 /// What a refusal means for a choice. `None` if it may pass.
-fn failure(refusal: &Refusal) -> Option<Failure> {
+fn failure_for(refusal: &Refusal) -> Option<DealFailure> {
     match refusal {
         Refusal::NoAddress {} | Refusal::TooManyOpen { .. } => None,
-        Refusal::TermsDeclined { .. } => Some(Failure::TermsDeclined),
-        Refusal::PeerClosed { .. } => Some(Failure::SellerGone),
-        _ => Some(Failure::CannotLend),
+        Refusal::TermsDeclined { .. } => Some(DealFailure::TermsDeclined),
+        Refusal::PeerClosed { .. } => Some(DealFailure::SellerGone),
+        _ => Some(DealFailure::CannotLend),
     }
 }
 
-fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> {
+fn choices_waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<WishId>> {
     let mut found = Vec::new();
-    for id in Waiting::all(tx)? {
+    for id in WaitingChoices::load(tx)? {
         let deal = WishRow::find(tx, id)?.and_then(|wish| wish.deal);
         let peer = Relationship::find(tx, peer)?;
         if let Some(deal) = deal
             && let Some(peer) = peer
-            && deal.is_with(tx, &peer)?
+            && deal.involves(tx, &peer)?
         {
             found.push(id);
         }
@@ -543,27 +559,27 @@ fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> 
 
 /// Schedules a look at the choices that wait for this peer, since its message may have brought what
 /// they wait for.
-pub(crate) fn heard_from(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    for id in waiting_for(tx, peer)? {
-        tx.note(Note::Wish(id));
+pub(crate) fn recheck_choices(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+    for id in choices_waiting_for(tx, peer)? {
+        tx.note(Note::WishDue(id));
     }
     Ok(())
 }
 
 /// Drops all that a relationship held of wishes and offers, once it is closed.
-pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
-    crate::exchanges::offers::closed(tx, peer)?;
-    heard_from(tx, peer.id)
+pub(crate) fn handle_closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    crate::exchanges::offers::handle_closed(tx, peer)?;
+    recheck_choices(tx, peer.id)
 }
 
 /// Cancels the choices that waited when the backup was made, since the user may have cancelled them
 /// later.
-pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
-    for mut wish in WishRow::all(tx)? {
+pub(crate) fn cancel_choices_after_restore(tx: &mut Tx<'_>) -> StoreResult<()> {
+    for mut wish in WishRow::load_all(tx)? {
         if let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) {
-            deal.state = DealState::Failed(Failure::Cancelled);
+            deal.state = DealState::Failed(DealFailure::Cancelled);
             deal.invited = None;
-            Waiting::note(tx, &wish)?;
+            WaitingChoices::update(tx, &wish)?;
             wish.save(tx);
         }
     }
@@ -572,11 +588,14 @@ pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
 
 /// Sends a seller again what became of the user's choices, since a restore may have lost those
 /// entries.
-pub(crate) fn repeat_choices(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    for deal in WishRow::all(tx)?.into_iter().filter_map(|wish| wish.deal) {
+pub(crate) fn resend_choices(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    for deal in WishRow::load_all(tx)?
+        .into_iter()
+        .filter_map(|wish| wish.deal)
+    {
         // A restored home does not know what it sent later.
         if deal.peer == Some(peer.id) && peer.state == PeerState::Paired {
-            unless_too_old(log::append(tx, peer, &deal.entry(), None))?;
+            ignore_peer_too_old(log::append(tx, peer, &deal.to_entry(), None))?;
         }
     }
     Ok(())

@@ -37,8 +37,8 @@ pub(crate) fn add_to_export(
         return Ok(());
     }
 
-    for wish in WishRow::all(tx)? {
-        let exported = exported(tx, &wish)?;
+    for wish in WishRow::load_all(tx)? {
+        let exported = to_exported_record(tx, &wish)?;
         page.items.retain(|item| item.record != exported.record);
         if page.next.is_none() {
             page.items.push(exported);
@@ -47,7 +47,7 @@ pub(crate) fn add_to_export(
     Ok(())
 }
 
-fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
+fn to_exported_record(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
     let record: RecordPath = format!("{KIND}/{}", wish.id.long())
         .parse()
         .expect("an id is a plain name");
@@ -57,7 +57,7 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
     }
 
     // What the user revealed to a company is stored only while that copy is open.
-    let copies = PeerWish::copies(tx, &wish.copies)?;
+    let copies = PeerWish::load_open(tx, &wish.copies)?;
     let mut descriptions = BTreeSet::new();
     let mut answers = BTreeSet::new();
     for need in wish
@@ -74,7 +74,7 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
     }
 
     let area = wish.area.as_ref().map(|area| Value::text(area.to_string()));
-    let price = wish.most.as_ref();
+    let price = wish.price_max.as_ref();
     let price_max = price.map(|price| Value::Scalar(Scalar::Decimal(price.value)));
     let chosen_name = wish.deal.as_ref().map(|deal| &deal.offer.offer.name);
     let values = [
@@ -95,7 +95,7 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
     let mut fields = Vec::new();
     for (name, value) in values {
         let Some(value) = value else { continue };
-        let name = FieldName::known(name);
+        let name = FieldName::from_literal(name);
         let path = record.field(name.clone()).text();
         let view = FieldView::new(path, value, 1, wish.added, SOURCE_TYPED.to_owned());
         fields.push((name, view));

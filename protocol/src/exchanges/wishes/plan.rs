@@ -1,18 +1,18 @@
 //! What a choice would do. The preview and the choice itself both ask here, so they can't differ.
 
 use super::{
-    compared::{self, Blocked, from_market, gathered, terms_for},
-    row::{Held, Route, Source, WishRow},
+    comparison::{self, BlockedDomains, from_signed_offer, gather_offers, terms_for},
+    row::{HeldOffer, OfferSource, Route, WishRow},
 };
 use crate::{
     model::{market::MarketUrl, path::FieldPath, refusal::Refusal},
     peer::{markets, relationship::Relationship},
     sharing::{
-        clauses::sets::{BUILT_IN, Set},
-        terms::choice::{Choose, Loan},
+        clauses::sets::{BUILT_IN, ClauseSet},
+        terms::choice::{ChooseTerms, PlannedGrant},
     },
     step::{
-        command::{ChooseOffer, Picked},
+        command::{ChooseOffer, ChosenOffer},
         task::Task,
         tx::{StepResult, Tx},
     },
@@ -25,7 +25,7 @@ pub struct Plan {
     /// The fields that would be lent.
     pub lends: Vec<FieldPath>,
     /// The terms under which they would be lent.
-    pub terms: Set,
+    pub terms: ClauseSet,
     /// Whether the seller takes those terms. It can be false only if nothing is lent.
     pub takes_terms: bool,
     /// The markets through which the seller would be reached.
@@ -35,34 +35,37 @@ pub struct Plan {
 /// Says what a choice would do, or refuses like it. It changes nothing, and does not look at the
 /// values to lend.
 #[derive(Debug)]
-pub struct Preview(pub ChooseOffer);
+pub struct PreviewChoice(pub ChooseOffer);
 
-impl Task for Preview {
+impl Task for PreviewChoice {
     type Output = Plan;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Plan> {
-        let (_, _, plan) = plan(tx, self.0)?;
+        let (_, _, plan) = plan_choice(tx, self.0)?;
         Ok(plan)
     }
 }
 
 /// Checks a choice, and works out what it would do. Returns the wish, the chosen offer and the
 /// plan.
-pub(super) fn plan(tx: &mut Tx<'_>, choice: ChooseOffer) -> StepResult<(WishRow, Held, Plan)> {
+pub(super) fn plan_choice(
+    tx: &mut Tx<'_>,
+    choice: ChooseOffer,
+) -> StepResult<(WishRow, HeldOffer, Plan)> {
     let ChooseOffer {
         wish,
         offer,
         only,
         terms,
-        shunned,
+        avoided_markets: shunned,
     } = choice;
-    let wish = WishRow::open(tx, &wish.long())?;
-    let held = picked(tx, &wish, offer)?;
+    let wish = WishRow::find_open(tx, &wish.long())?;
+    let held = find_picked_offer(tx, &wish, offer)?;
     let id = held.id.to_string();
     let offer = &held.offer;
     let named = terms.or_else(|| wish.terms.clone());
 
-    if let Source::Typed { from, .. } = held.source {
+    if let OfferSource::Typed { from, .. } = held.source {
         return Err(Refusal::OfferIsTyped { from }.into());
     }
     if offer.until <= tx.wall() {
@@ -86,7 +89,7 @@ pub(super) fn plan(tx: &mut Tx<'_>, choice: ChooseOffer) -> StepResult<(WishRow,
     let mut lends = offer.asks.clone();
     lends.retain(|path| only.as_ref().is_none_or(|only| only.contains(path)));
     let mut terms = terms_for(tx, named.as_deref(), &offer.purpose)?;
-    let takes_terms = held.takes(tx, Some(&wish), &terms)?;
+    let takes_terms = held.takes_terms(tx, Some(&wish), &terms)?;
     if !lends.is_empty() && !takes_terms {
         return Err(Refusal::OfferAgainstTerms {
             id,
@@ -95,24 +98,24 @@ pub(super) fn plan(tx: &mut Tx<'_>, choice: ChooseOffer) -> StepResult<(WishRow,
         .into());
     }
 
-    let seller = held.seller(tx)?;
+    let seller = held.find_seller(tx)?;
     if let Some(peer) = seller.as_ref()
         && named.is_none()
         && terms.name == BUILT_IN
     {
         // As for any grant, what the two have signed comes before the built-in terms.
-        let choose = Choose {
-            loan: Loan::Unasked {
+        let choose = ChooseTerms {
+            grant: PlannedGrant::Unasked {
                 peer: peer.id.long(),
                 purpose: offer.purpose.clone(),
             },
             named: None,
             propose: false,
         };
-        terms = choose.run(tx)?.mine;
+        terms = choose.run(tx)?.preferred;
     }
 
-    let route = route(tx, &held, seller.as_ref(), &shunned)?;
+    let route = choose_route(tx, &held, seller.as_ref(), &shunned)?;
     let plan = Plan {
         lends,
         terms,
@@ -123,38 +126,46 @@ pub(super) fn plan(tx: &mut Tx<'_>, choice: ChooseOffer) -> StepResult<(WishRow,
 }
 
 /// Finds the offer that the user picked. One from a board must suit the wish and be validly signed.
-fn picked(tx: &Tx<'_>, wish: &WishRow, offer: Picked) -> StepResult<Held> {
+fn find_picked_offer(tx: &Tx<'_>, wish: &WishRow, offer: ChosenOffer) -> StepResult<HeldOffer> {
     let (id, found) = match offer {
-        Picked::Held(id) => (
+        ChosenOffer::Held(id) => (
             id,
-            gathered(tx, wish)?.into_iter().find(|held| held.id == id),
+            gather_offers(tx, wish)?
+                .into_iter()
+                .find(|held| held.id == id),
         ),
-        Picked::Board(signed) => {
+        ChosenOffer::Board(signed) => {
             let is_valid = wish.is_met_by(&signed.offer)
                 && !signed.offer.is_postdated(tx.wall())
-                && !Blocked::covers(&compared::blocked(tx)?, &signed.seller.domain)
-                && Post::read(&Post::Offer(signed.clone()).encode()).is_ok();
-            (signed.id(), is_valid.then(|| from_market(*signed, None)))
+                && !BlockedDomains::covers(
+                    &comparison::load_blocked_domains(tx)?,
+                    &signed.seller.domain,
+                )
+                && Post::decode(&Post::Offer(signed.clone()).encode()).is_ok();
+            (
+                signed.id(),
+                is_valid.then(|| from_signed_offer(*signed, None)),
+            )
         }
     };
     Ok(found.ok_or_else(|| Refusal::NoSuchOffer { id: id.to_string() })?)
 }
 
 /// The markets through which the seller is reached. There are none if it is connected already.
-fn route(
+fn choose_route(
     tx: &Tx<'_>,
-    held: &Held,
+    held: &HeldOffer,
     seller: Option<&Relationship>,
     shunned: &[MarketUrl],
 ) -> StepResult<Route> {
     if seller.is_some() {
         return Ok(Route::default());
     }
-    let Source::Market { inbox, .. } = &held.source else {
+    let OfferSource::Market { inbox, .. } = &held.source else {
         return Ok(Route::default());
     };
 
-    let own_markets = markets::ours(tx)?
+    let own_markets = markets::load_ours(tx)?
         .into_iter()
         .map(|market| market.url)
         .collect();

@@ -4,16 +4,16 @@ use allod_crypto::{SecretKey, XWingSecret};
 
 use super::{
     WishView,
-    compared::{self, Blocked, from_market},
-    row::{BoxRow, Held, Publication, Source, WishRow},
-    view,
+    comparison::{self, BlockedDomains, from_signed_offer},
+    row::{BoxRow, HeldOffer, OfferSource, Publication, WishRow},
+    to_view,
 };
 use crate::{
     model::{
         limits::{LABEL_MAX_BYTES, QUOTES_PER_SELLER_MAX},
         market::{
-            Board, BoardKind, BoxAddress, BoxName, BoxSecret, ComputedAnswer, IntentId,
-            MarketAccess, MarketUrl, NamedBy,
+            Board, BoardKind, BoxAddress, BoxName, BoxSecret, ComputedAnswer, MarketAccess,
+            MarketUrl, NamedBy, WishId,
         },
         refusal::Refusal,
         time::Timestamp,
@@ -28,16 +28,16 @@ use crate::{
         task::Task,
         tx::{StepResult, Tx},
     },
-    wire::post::{Inbox, Need, Post, Seller, Wish},
+    wire::post::{Inbox, Need, Post, SellerSignature, Wish},
 };
 
 /// The most quotes that a wish stores from one market. Each market has its own share, so that a
 /// dishonest one displaces no other's quotes.
 const QUOTES_MAX: usize = 100;
 
-/// Makes a wish's post, for [`Errands`] to list. Publishing the same again changes nothing.
+/// Makes a wish's post, for [`ListMarketWork`] to list. Publishing the same again changes nothing.
 #[derive(Debug)]
-pub struct Publish {
+pub struct PublishWish {
     /// A prefix of the wish's id.
     pub wish: String,
     /// The computed answers to reveal, with their values.
@@ -48,29 +48,29 @@ pub struct Publish {
     pub markets: Vec<MarketUrl>,
 }
 
-impl Task for Publish {
+impl Task for PublishWish {
     type Output = WishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let mut wish = WishRow::open(tx, &self.wish)?;
-        let mut own_markets = markets::ours(tx)?;
+        let mut wish = WishRow::find_open(tx, &self.wish)?;
+        let mut own_markets = markets::load_ours(tx)?;
         own_markets.retain(|market| self.markets.contains(&market.url));
         if own_markets.is_empty() {
             return Err(Refusal::NoMarketToUse {}.into());
         }
 
-        let need = wish.need(tx.wall(), self.tells, &self.says)?;
+        let need = wish.to_need(tx.wall(), self.tells, &self.says)?;
         if let Some(earlier) = wish.published.as_ref()
             && wish.publication.is_some()
         {
             wish.require_same_need(earlier, &need)?;
-            return view(tx, wish);
+            return to_view(tx, wish);
         }
 
         wish.publication = Some(Publication::new(tx, need.clone(), own_markets));
         wish.published = Some(need);
         wish.save(tx);
-        view(tx, wish)
+        to_view(tx, wish)
     }
 }
 
@@ -85,7 +85,7 @@ impl Publication {
         for market in markets {
             addresses.push(BoxAddress {
                 market: market.url.clone(),
-                name: BoxSecret::at(&seed, &market.url).name(),
+                name: BoxSecret::derive(&seed, &market.url).name(),
             });
             boxes.push(BoxRow {
                 market: market.url,
@@ -101,7 +101,7 @@ impl Publication {
         };
         Self {
             receiver: StoredKey::from_bytes(&receiver.to_bytes()),
-            box_seed: StoredKey::keep(&seed),
+            box_seed: StoredKey::from_key(&seed),
             post: Post::Wish(Wish { need, inbox }).encode(),
             boxes,
         }
@@ -112,7 +112,7 @@ impl Publication {
 #[derive(Clone, Debug)]
 pub struct WishBox {
     /// The wish that it belongs to.
-    pub wish: IntentId,
+    pub wish: WishId,
     /// The market, and how it is reached.
     pub market: MarketAccess,
     /// What opens and reads the box.
@@ -130,20 +130,21 @@ pub struct WishBox {
 /// What a box needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BoxState {
-    /// Open the box, post the wish, and report [`Report::Posted`].
+    /// Open the box, post the wish, and report [`MarketReport::Posted`].
     ToPost,
-    /// Read it, and pass what it holds to [`TakeQuotes`].
+    /// Read it, and pass what it holds to [`StoreQuotes`].
     ToRead,
-    /// Close it, and report [`Report::Closed`]. The wish has ended, or the market was removed.
+    /// Close it, and report [`MarketReport::Closed`]. The wish has ended, or the market was
+    /// removed.
     ToClose,
 }
 
 /// A choice that one of its seller's markets does not have yet. Post it, and report
-/// [`Report::ChoicePosted`].
+/// [`MarketReport::ChoicePosted`].
 #[derive(Clone, Debug)]
 pub struct ChoicePost {
     /// The wish for which the offer was chosen.
-    pub wish: IntentId,
+    pub wish: WishId,
     /// The seller's market, and how it is reached.
     pub market: MarketAccess,
     /// The seller's box there.
@@ -155,16 +156,16 @@ pub struct ChoicePost {
 /// Lists the work at markets. The watch events `intent_changed` and `choice_due` say that the
 /// engine added some.
 #[derive(Debug)]
-pub struct Errands;
+pub struct ListMarketWork;
 
-impl Task for Errands {
+impl Task for ListMarketWork {
     type Output = (Vec<WishBox>, Vec<ChoicePost>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let own_markets = markets::ours(tx)?;
+        let own_markets = markets::load_ours(tx)?;
         let mut boxes = Vec::new();
         let mut choices = Vec::new();
-        for wish in WishRow::all(tx)? {
+        for wish in WishRow::load_all(tx)? {
             boxes.extend(boxes_of(&wish, &own_markets, tx.wall()));
             choices.extend(unposted_choices(&wish, &own_markets));
         }
@@ -198,8 +199,8 @@ fn boxes_of(wish: &WishRow, own_markets: &[Market], now: Timestamp) -> Vec<WishB
                 url: row.market.clone(),
                 named_by: NamedBy::Us { proxy },
             },
-            secret: BoxSecret::at(&publication.box_seed.key(), &row.market),
-            board: Board::of(BoardKind::Wishes, need.category, &need.area),
+            secret: BoxSecret::derive(&publication.box_seed.key(), &row.market),
+            board: Board::new(BoardKind::Wishes, need.category, &need.area),
             post: publication.post.clone(),
             cursor: row.cursor.clone(),
             state,
@@ -213,7 +214,8 @@ fn unposted_choices(wish: &WishRow, own_markets: &[Market]) -> Vec<ChoicePost> {
     let Some(deal) = &wish.deal else {
         return Vec::new();
     };
-    let (Some(invited), Source::Market { inbox, .. }) = (&deal.invited, &deal.offer.source) else {
+    let (Some(invited), OfferSource::Market { inbox, .. }) = (&deal.invited, &deal.offer.source)
+    else {
         return Vec::new();
     };
 
@@ -223,7 +225,7 @@ fn unposted_choices(wish: &WishRow, own_markets: &[Market]) -> Vec<ChoicePost> {
         {
             posts.push(ChoicePost {
                 wish: wish.id,
-                market: markets::access(own_markets, &address.market),
+                market: markets::access_for(own_markets, &address.market),
                 to: address.name,
                 post: invited.post.clone(),
             });
@@ -234,18 +236,18 @@ fn unposted_choices(wish: &WishRow, own_markets: &[Market]) -> Vec<ChoicePost> {
 
 /// What a market answered about a wish. A report that comes too late changes nothing.
 #[derive(Debug)]
-pub enum Report {
+pub enum MarketReport {
     /// The market has the wish and its box.
-    Posted(IntentId, MarketUrl),
+    Posted(WishId, MarketUrl),
     /// The market no longer knows the box, so the wish is to be posted again.
-    Lost(IntentId, MarketUrl),
+    Lost(WishId, MarketUrl),
     /// The market has closed the box.
-    Closed(IntentId, MarketUrl),
+    Closed(WishId, MarketUrl),
     /// The market has the choice with this [`Post::id`].
-    ChoicePosted(IntentId, MarketUrl, [u8; 16]),
+    ChoicePosted(WishId, MarketUrl, [u8; 16]),
 }
 
-impl Task for Report {
+impl Task for MarketReport {
     type Output = ();
 
     const MAY_USE_RESERVE: bool = true;
@@ -299,9 +301,9 @@ impl Task for Report {
 /// is postdated or exceeds a limit is dropped. Quotes that have ended or were blocked since are
 /// evicted for new ones.
 #[derive(Debug)]
-pub struct TakeQuotes {
+pub struct StoreQuotes {
     /// The wish whose box was read.
-    pub wish: IntentId,
+    pub wish: WishId,
     /// The market of that box.
     pub market: MarketUrl,
     /// A page at most, since each costs two signatures and a decapsulation.
@@ -310,7 +312,7 @@ pub struct TakeQuotes {
     pub cursor: Option<String>,
 }
 
-impl Task for TakeQuotes {
+impl Task for StoreQuotes {
     type Output = usize;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<usize> {
@@ -323,20 +325,20 @@ impl Task for TakeQuotes {
         };
 
         let hash = Post::hash(&publication.post);
-        let blocked = compared::blocked(tx)?;
-        let mut stored = wish.offers(tx)?;
+        let blocked = comparison::load_blocked_domains(tx)?;
+        let mut stored = wish.load_offers(tx)?;
         let mut new_count = 0;
         let now = tx.wall();
-        let is_live = |held: &Held| {
+        let is_live = |held: &HeldOffer| {
             now < held.offer.until
                 && held
-                    .domain()
-                    .is_some_and(|domain| !Blocked::covers(&blocked, domain))
+                    .signing_domain()
+                    .is_some_and(|domain| !BlockedDomains::covers(&blocked, domain))
         };
-        let is_from_here = |held: &Held| held.was_quoted_at(&self.market);
+        let is_from_here = |held: &HeldOffer| held.was_quoted_at(&self.market);
 
         for bytes in &self.posts {
-            let Ok(Post::Quote(quote)) = Post::read(bytes) else {
+            let Ok(Post::Quote(quote)) = Post::decode(bytes) else {
                 continue;
             };
 
@@ -358,7 +360,7 @@ impl Task for TakeQuotes {
                 continue;
             };
 
-            let held = from_market(signed, Some(self.market.clone()));
+            let held = from_signed_offer(signed, Some(self.market.clone()));
             let is_valid = held.offer.category == wish.category
                 && is_live(&held)
                 && !held.offer.is_postdated(now);
@@ -372,11 +374,11 @@ impl Task for TakeQuotes {
                     .position(|held| is_from_here(held) && !is_live(held))
             {
                 let evicted = stored.swap_remove(spare);
-                tx.delete(&wish.offers_key().and(evicted.id.as_bytes()));
+                tx.delete(&wish.offers_key().join(evicted.id.as_bytes()));
             }
 
-            wish.keep(tx, &held);
-            watch_event::at_home(tx, "offer_quoted", wish.id);
+            wish.store_offer(tx, &held);
+            watch_event::emit(tx, "offer_quoted", wish.id);
             stored.push(held);
             new_count += 1;
         }
@@ -394,13 +396,13 @@ impl Task for TakeQuotes {
     }
 }
 
-impl Held {
+impl HeldOffer {
     fn was_quoted_at(&self, market: &MarketUrl) -> bool {
-        matches!(&self.source, Source::Market { quoted_at: Some(at), .. } if at == market)
+        matches!(&self.source, OfferSource::Market { quoted_at: Some(at), .. } if at == market)
     }
 
-    fn is_signed_by(&self, signer: &Seller) -> bool {
-        let Source::Market { seller, .. } = &self.source else {
+    fn is_signed_by(&self, signer: &SellerSignature) -> bool {
+        let OfferSource::Market { seller, .. } = &self.source else {
             return false;
         };
         seller.domain == signer.domain && seller.key == signer.key

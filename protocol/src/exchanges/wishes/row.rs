@@ -11,13 +11,13 @@ use crate::{
         codec::Coded,
         id::{GrantId, InvitationId, RelationshipId},
         limits::{WISH_ANSWERS_MAX, WISH_LIFETIME_MAX, WISH_SENTENCE_MAX_BYTES},
-        market::{Area, Category, ComputedAnswer, IntentId, MarketUrl, OfferId},
+        market::{Area, Category, ComputedAnswer, MarketUrl, OfferId, WishId},
         path::FieldPath,
         refusal::Refusal,
         time::Timestamp,
         value::{Decimal, Scalar},
     },
-    peer::{domain::Claim, relationship::Relationship},
+    peer::{domain::DomainClaim, relationship::Relationship},
     sharing::terms::ProposalId,
     step::{
         deadline::{Deadline, WISH},
@@ -36,9 +36,9 @@ use crate::{
 };
 
 /// How long a wish is retained after its end.
-pub(super) const KEPT: Duration = Duration::from_secs(90 * 86_400);
+pub(super) const RETENTION: Duration = Duration::from_secs(90 * 86_400);
 /// The command that lists wishes, which refusals mention.
-const VERB: &str = "intent";
+const LIST_COMMAND: &str = "intent";
 
 /// A sum of money.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -52,11 +52,11 @@ pub struct Amount {
 /// The stored row of a person's wish.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct WishRow {
-    pub(super) id: IntentId,
+    pub(super) id: WishId,
     pub(super) text: String,
     pub(super) category: Category,
     pub(super) area: Option<Area>,
-    pub(super) most: Option<Amount>,
+    pub(super) price_max: Option<Amount>,
     pub(super) added: Timestamp,
     pub(super) until: Timestamp,
     pub(super) terms: Option<String>,
@@ -65,7 +65,7 @@ pub(super) struct WishRow {
     /// Gone once all its boxes are closed.
     pub(super) publication: Option<Publication>,
     /// The companies that it was sent to, each with the id under which that company knows it.
-    pub(super) copies: Vec<(RelationshipId, IntentId)>,
+    pub(super) copies: Vec<(RelationshipId, WishId)>,
     pub(super) deal: Option<Deal>,
 }
 
@@ -94,17 +94,17 @@ pub(super) struct BoxRow {
 
 /// An offer, and where it came from.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(super) struct Held {
+pub(super) struct HeldOffer {
     pub(super) id: OfferId,
     pub(super) offer: Offer,
-    pub(super) source: Source,
+    pub(super) source: OfferSource,
 }
 
-impl Coded for Held {}
+impl Coded for HeldOffer {}
 
 /// Where an offer came from.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(super) enum Source {
+pub(super) enum OfferSource {
     Typed {
         from: String,
         is_current: bool,
@@ -116,7 +116,7 @@ pub(super) enum Source {
         takes_wish_terms: bool,
     },
     Market {
-        seller: Claim,
+        seller: DomainClaim,
         inbox: Inbox,
         hash: Hash,
         is_quote: bool,
@@ -138,7 +138,7 @@ pub struct Route {
 /// what is lent.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Deal {
-    pub(super) offer: Held,
+    pub(super) offer: HeldOffer,
     pub(super) at: Timestamp,
     pub(super) lends: Vec<FieldPath>,
     /// The name of the terms that the user saw, and their text then.
@@ -148,14 +148,14 @@ pub(super) struct Deal {
     pub(super) state: DealState,
     /// The seller, once it was notified of the choice.
     pub(super) peer: Option<RelationshipId>,
-    pub(super) invited: Option<Invited>,
+    pub(super) invited: Option<SentInvitation>,
     /// How many invitations were used without leading to a relationship.
-    pub(super) wasted: u8,
+    pub(super) wasted_invitations: u8,
 }
 
 /// The invitation that is on its way to a stranger.
 #[derive(Debug, Serialize, Deserialize)]
-pub(super) struct Invited {
+pub(super) struct SentInvitation {
     pub(super) id: InvitationId,
     pub(super) at: Timestamp,
     #[serde(with = "serde_bytes")]
@@ -174,7 +174,7 @@ pub enum DealState {
     /// Computed answers have a grant of their own, since they are lent once.
     Lent(Vec<GrantId>),
     /// Nothing was lent. The user can choose again while the wish is open.
-    Failed(Failure),
+    Failed(DealFailure),
 }
 
 impl DealState {
@@ -187,7 +187,7 @@ impl DealState {
 
 /// Why a choice came to nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Failure {
+pub enum DealFailure {
     /// The user cancelled it, closed the wish or blocked the seller, or the home was restored from
     /// a backup.
     Cancelled,
@@ -207,26 +207,26 @@ pub enum Failure {
 }
 
 impl WishRow {
-    fn key(id: IntentId) -> Key {
-        Key::table(Table::Wishes).and(id.as_bytes())
+    fn key(id: WishId) -> Key {
+        Key::table(Table::Wishes).join(id.as_bytes())
     }
 
-    pub(super) fn find(tx: &Tx<'_>, id: IntentId) -> StoreResult<Option<Self>> {
+    pub(super) fn find(tx: &Tx<'_>, id: WishId) -> StoreResult<Option<Self>> {
         tx.get(&Self::key(id))
     }
 
-    pub(super) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        tx.rows(&Key::table(Table::Wishes))
+    pub(super) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        tx.scan_values(&Key::table(Table::Wishes))
     }
 
     /// Finds the one wish whose id has this prefix, and refuses if there is none or several.
-    pub(super) fn named(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
+    pub(super) fn find_by_prefix(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
         let missing = || Refusal::NoSuchCase {
             id: id_prefix.to_owned(),
-            verb: VERB.to_owned(),
+            verb: LIST_COMMAND.to_owned(),
         };
         let prefix =
-            Key::table(Table::Wishes).and(&IntentId::beginning(id_prefix).ok_or_else(missing)?);
+            Key::table(Table::Wishes).join(&WishId::parse_prefix(id_prefix).ok_or_else(missing)?);
         let mut matches = tx.scan_all::<Self>(&prefix)?;
         matches.retain(|(_, wish)| wish.id.long().starts_with(id_prefix));
         if matches.len() > 1 {
@@ -240,11 +240,11 @@ impl WishRow {
         Ok(wish)
     }
 
-    /// Like [`Self::named`], but refuses a wish that has ended or whose choice waits.
-    pub(super) fn open(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
-        let wish = Self::named(tx, id_prefix)?;
+    /// Like [`Self::find_by_prefix`], but refuses a wish that has ended or whose choice waits.
+    pub(super) fn find_open(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
+        let wish = Self::find_by_prefix(tx, id_prefix)?;
         let id = wish.id.to_string();
-        if wish.is_waiting() {
+        if wish.has_waiting_choice() {
             return Err(Refusal::ChoiceWaits { id }.into());
         }
 
@@ -253,7 +253,7 @@ impl WishRow {
         } else {
             Err(Refusal::CaseIsOver {
                 id,
-                verb: VERB.to_owned(),
+                verb: LIST_COMMAND.to_owned(),
             }
             .into())
         }
@@ -263,19 +263,19 @@ impl WishRow {
         tx.put(&Self::key(self.id), self);
     }
 
-    pub(super) fn wake_at(&self, tx: &mut Tx<'_>, at: Timestamp) {
-        Deadline::at_home(WISH).set(tx, at, self.id);
+    pub(super) fn set_deadline(&self, tx: &mut Tx<'_>, at: Timestamp) {
+        Deadline::without_relationship(WISH).schedule(tx, at, self.id);
     }
 
     /// Ends it at every company and saves it. Its boxes are left for the node to close.
     pub(super) fn end(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for copy in PeerWish::copies(tx, &std::mem::take(&mut self.copies))? {
+        for copy in PeerWish::load_open(tx, &std::mem::take(&mut self.copies))? {
             let peer = Relationship::load(tx, copy.relationship)?;
             copy.end(tx, &peer)?;
         }
         if self.ended.is_none() {
             self.ended = Some(tx.wall());
-            self.wake_at(tx, tx.wall().after(KEPT));
+            self.set_deadline(tx, tx.wall().after(RETENTION));
         }
         self.save(tx);
         Ok(())
@@ -285,14 +285,14 @@ impl WishRow {
     pub(super) fn remove(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         tx.delete_all(&self.offers_key())?;
         tx.delete(&Self::key(self.id));
-        Job::reseal(tx, Self::key(self.id).bucket())
+        Job::schedule_reseal(tx, Self::key(self.id).bucket())
     }
 
     pub(super) fn is_open(&self, now: Timestamp) -> bool {
         self.ended.is_none() && now < self.until
     }
 
-    pub(super) fn is_waiting(&self) -> bool {
+    pub(super) fn has_waiting_choice(&self) -> bool {
         self.deal
             .as_ref()
             .is_some_and(|deal| deal.state.is_waiting())
@@ -307,16 +307,16 @@ impl WishRow {
     }
 
     pub(super) fn offers_key(&self) -> Key {
-        Key::table(Table::WishOffers).and(self.id.as_bytes())
+        Key::table(Table::WishOffers).join(self.id.as_bytes())
     }
 
     /// The offers that were typed in, and the quotes from markets.
-    pub(super) fn offers(&self, tx: &Tx<'_>) -> StoreResult<Vec<Held>> {
-        tx.rows(&self.offers_key())
+    pub(super) fn load_offers(&self, tx: &Tx<'_>) -> StoreResult<Vec<HeldOffer>> {
+        tx.scan_values(&self.offers_key())
     }
 
-    pub(super) fn keep(&self, tx: &mut Tx<'_>, held: &Held) {
-        tx.put(&self.offers_key().and(held.id.as_bytes()), held);
+    pub(super) fn store_offer(&self, tx: &mut Tx<'_>, held: &HeldOffer) {
+        tx.put(&self.offers_key().join(held.id.as_bytes()), held);
     }
 
     /// Refuses to send it out again with other answers or another description.
@@ -330,7 +330,7 @@ impl WishRow {
     }
 
     /// The part of it that leaves this home, checked against the limits.
-    pub(super) fn need(
+    pub(super) fn to_need(
         &self,
         now: Timestamp,
         mut answers: Vec<(ComputedAnswer, Scalar)>,

@@ -2,9 +2,9 @@
 
 use super::{
     OfferView, WishView,
-    compared::{from_peer, terms_for, views},
+    comparison::{from_peer_offer, offer_views, terms_for},
     row::WishRow,
-    view,
+    to_view,
 };
 use crate::{
     exchanges::offers::{Following, PeerWish, Wished},
@@ -14,7 +14,7 @@ use crate::{
         refusal::Refusal,
         value::Scalar,
     },
-    peer::{about, capabilities::peer_reads, case::Case, relationship::Relationship},
+    peer::{capabilities::peer_reads, case::Case, relationship::Relationship, subject},
     step::{
         command::NodeKind,
         task::Task,
@@ -24,12 +24,12 @@ use crate::{
 };
 
 /// Finds a paired company by name. Refuses in a company's own home.
-fn company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
-    if about::is_companys(tx)? {
+fn find_company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
+    if subject::is_company(tx)? {
         return Err(Refusal::OnlyPeopleWish {}.into());
     }
-    let peer = Relationship::paired(tx, name)?;
-    if peer.their_profile.kind == NodeKind::Vendor {
+    let peer = Relationship::resolve_paired(tx, name)?;
+    if peer.their_profile.kind == NodeKind::Company {
         Ok(peer)
     } else {
         Err(Refusal::NotASeller { peer: peer.petname }.into())
@@ -38,7 +38,7 @@ fn company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
 
 /// Shows what would leave of a wish, for markets or for a connected company. It changes nothing.
 #[derive(Debug)]
-pub struct Draft {
+pub struct DraftNeed {
     /// A prefix of the wish's id.
     pub wish: String,
     /// The company's petname. `None` for markets.
@@ -49,18 +49,18 @@ pub struct Draft {
     pub says: String,
 }
 
-impl Task for Draft {
+impl Task for DraftNeed {
     type Output = Need;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Need> {
-        let wish = WishRow::open(tx, &self.wish)?;
+        let wish = WishRow::find_open(tx, &self.wish)?;
         if let Some(name) = &self.peer {
-            let peer = company(tx, name)?;
+            let peer = find_company(tx, name)?;
             if !peer_reads(tx, peer.id, (Wished::KIND, 1), &Extras::default())? {
                 return Err(Refusal::PeerTooOld { peer: peer.petname }.into());
             }
         }
-        Ok(wish.need(tx.wall(), self.tells, &self.says)?)
+        Ok(wish.to_need(tx.wall(), self.tells, &self.says)?)
     }
 }
 
@@ -68,7 +68,7 @@ impl Task for Draft {
 /// again changes nothing. The view is from before it left, and the answer's delivery status says
 /// whether it has arrived.
 #[derive(Debug)]
-pub struct SendTo {
+pub struct SendWish {
     /// A prefix of the wish's id.
     pub wish: String,
     /// The company's petname.
@@ -79,23 +79,23 @@ pub struct SendTo {
     pub says: String,
 }
 
-impl Task for SendTo {
+impl Task for SendWish {
     type Output = WishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
-        let mut wish = WishRow::open(tx, &self.wish)?;
-        let peer = company(tx, &self.peer)?;
-        if !peer.gets_values() {
+        let mut wish = WishRow::find_open(tx, &self.wish)?;
+        let peer = find_company(tx, &self.peer)?;
+        if !peer.may_receive_values() {
             return Err(Refusal::PeerPaused { peer: peer.petname }.into());
         }
 
-        let need = wish.need(tx.wall(), self.tells, &self.says)?;
-        if let Some(copy) = PeerWish::copies(tx, &wish.copies)?
+        let need = wish.to_need(tx.wall(), self.tells, &self.says)?;
+        if let Some(copy) = PeerWish::load_open(tx, &wish.copies)?
             .iter()
             .find(|copy| copy.relationship == peer.id)
         {
             wish.require_same_need(&copy.need, &need)?;
-            return view(tx, wish);
+            return to_view(tx, wish);
         }
 
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
@@ -104,7 +104,7 @@ impl Task for SendTo {
         wish.copies.retain(|(known, _)| *known != peer.id);
         wish.copies.push((peer.id, id));
         wish.save(tx);
-        view(tx, wish)
+        to_view(tx, wish)
     }
 }
 
@@ -125,11 +125,11 @@ impl Task for Follow {
         self.categories.sort();
         self.categories.dedup();
         let peer = if self.categories.is_empty() {
-            Relationship::named(tx, &self.peer)
+            Relationship::resolve(tx, &self.peer)
         } else {
-            company(tx, &self.peer)
+            find_company(tx, &self.peer)
         };
-        Following::set(tx, &peer?, self.categories)
+        Following::set_categories(tx, &peer?, self.categories)
     }
 }
 
@@ -146,24 +146,24 @@ pub struct FollowView {
 
 /// Lists the companies that the user follows, by name.
 #[derive(Debug)]
-pub struct Follows;
+pub struct ListFollowed;
 
-impl Task for Follows {
+impl Task for ListFollowed {
     type Output = Vec<FollowView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<FollowView>> {
         let mut companies = Vec::new();
-        for following in Following::all_open(tx)? {
+        for following in Following::load_all_open(tx)? {
             if !following.is_ours() {
                 continue;
             }
 
-            let received = Following::offers(tx, Some(following.relationship))?;
+            let received = Following::received_offers(tx, Some(following.relationship))?;
             let held = received
                 .into_iter()
-                .map(|(peer, offer)| from_peer(peer, offer))
+                .map(|(peer, offer)| from_peer_offer(peer, offer))
                 .collect();
-            let offers = views(tx, None, held)?;
+            let offers = offer_views(tx, None, held)?;
             let peer = Relationship::load(tx, following.relationship)?.petname;
             companies.push(FollowView {
                 peer,

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_crypto::{ReplayWindow, Role, SessionInitiator, SessionKeys, session};
 
-use super::{Leaving, Session, Sessions};
+use super::{DismissalState, Session, Sessions};
 use crate::{
     model::{
         codec::Coded,
@@ -22,18 +22,18 @@ use crate::{
 };
 
 /// Most unauthenticated sessions of one peer. Two nodes that dial each other at once need two.
-const UNPROVED_MAX: usize = 4;
+const UNAUTHENTICATED_MAX: usize = 4;
 
 /// Most sessions of one peer. This exceeds a peer's links, and beyond it a peer evicts only its own
 /// sessions.
-const OF_ONE_PEER_MAX: usize = 8;
+const SESSIONS_PER_PEER_MAX: usize = 8;
 
 /// How long a new session is safe from eviction. An evicted peer redials at once, so a full node
 /// would otherwise churn for ever.
-const PLACE_KEPT: Duration = Duration::from_secs(300);
+const EVICTION_GRACE: Duration = Duration::from_secs(300);
 
 /// How long an initiator has for its first message, before the hello of another can evict it.
-const PROVED_WITHIN: Duration = Duration::from_secs(5);
+const AUTHENTICATION_GRACE: Duration = Duration::from_secs(5);
 
 /// Whether a new session counts towards the limit for unconfirmed pairings. One that we initiated
 /// never does.
@@ -58,7 +58,7 @@ pub struct Hello {
 impl Hello {
     /// Whether it uses the restore keys, which date from the pairing and so are in every backup
     /// that knows the peer.
-    pub(crate) const fn has_pairings_keys(&self) -> bool {
+    pub(crate) const fn uses_restore_keys(&self) -> bool {
         self.generation == RESTORE_GENERATION
     }
 }
@@ -83,14 +83,14 @@ impl Sessions {
     /// The sessions of a node of this kind.
     pub(crate) fn new(kind: NodeKind) -> Self {
         Self {
-            admits_all: kind == NodeKind::Vendor,
+            admits_all: kind == NodeKind::Company,
             ..Self::default()
         }
     }
 
     /// Starts a handshake over a link (`docs/PROTOCOL.md` §8). Returns the encoded request, whose
     /// answer is expected under `outbound_id`. `None` if the peer's key is unusable.
-    pub fn hello(
+    pub fn start_handshake(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
@@ -105,8 +105,8 @@ impl Sessions {
             keys.generation,
         );
         let (initiator, noise) = SessionInitiator::start(
-            &relationship.agreement(),
-            &relationship.their_static,
+            &relationship.agreement_identity(),
+            &relationship.their_static_key,
             &keys.psk.key(),
             &prologue,
             tx.rng,
@@ -137,7 +137,7 @@ impl Sessions {
 
     /// Whether a handshake with this peer waits for its answer.
     #[must_use]
-    pub(crate) fn is_greeting(&self, relationship: RelationshipId) -> bool {
+    pub(crate) fn has_pending_hello(&self, relationship: RelationshipId) -> bool {
         self.hellos
             .values()
             .any(|hello| hello.relationship == relationship)
@@ -152,7 +152,7 @@ impl Sessions {
     ///
     /// # Errors
     /// [`Misbehaviour::Forged`] if the other side does not hold the relationship's keys.
-    pub fn welcomed(
+    pub fn finish_handshake(
         &mut self,
         hello: Hello,
         noise: &[u8],
@@ -192,8 +192,9 @@ impl Sessions {
             return None;
         }
 
-        if !is_pending && !self.is_live(relationship.id) && !self.has_place(tx.now.running) {
-            tx.note(Note::Reached(Limit::Sessions, None));
+        if !is_pending && !self.is_connected(relationship.id) && !self.has_capacity(tx.now.running)
+        {
+            tx.note(Note::LimitReached(Limit::Sessions, None));
             if !self.admits_all {
                 return None;
             }
@@ -206,8 +207,8 @@ impl Sessions {
             key_set.generation,
         );
         let (answer, keys) = session::answer(
-            &relationship.agreement(),
-            &relationship.their_static,
+            &relationship.agreement_identity(),
+            &relationship.their_static_key,
             &key_set.psk.key(),
             &prologue,
             noise,
@@ -233,9 +234,9 @@ impl Sessions {
     }
 
     /// Whether another peer fits, if necessary by eviction.
-    fn has_place(&self, running: Duration) -> bool {
+    fn has_capacity(&self, running: Duration) -> bool {
         let is_evictable = |(id, session): (&SessionRef, &Session)| {
-            self.is_spare(*id) || !session.keeps_its_place(running)
+            self.is_spare(*id) || !session.is_safe_from_eviction(running)
         };
         self.live.len() < SESSIONS_MAX || self.live.iter().any(is_evictable)
     }
@@ -243,12 +244,17 @@ impl Sessions {
     /// Whether this session's peer uses another one.
     pub(super) fn is_spare(&self, id: SessionRef) -> bool {
         self.peer_of(id)
-            .and_then(|peer| self.of(peer))
+            .and_then(|peer| self.newest(peer))
             .is_some_and(|used| used != id)
     }
 
     /// Ends the least used of the sessions that `counts` selects, if there are `limit` of them.
-    fn make_room(&mut self, limit: usize, counts: impl Fn(&Session) -> bool, running: Duration) {
+    fn evict_if_at_limit(
+        &mut self,
+        limit: usize,
+        counts: impl Fn(&Session) -> bool,
+        running: Duration,
+    ) {
         let counted = self.live.iter().filter(|(_, session)| counts(session));
         if counted.clone().count() < limit {
             return;
@@ -269,13 +275,14 @@ impl Sessions {
         session: &Session,
         running: Duration,
     ) -> impl Ord + use<> {
-        let is_arriving = !session.proved && running < session.since + PROVED_WITHIN;
+        let is_arriving =
+            !session.is_authenticated && running < session.since + AUTHENTICATION_GRACE;
         (
             !self.is_spare(id),
             is_arriving,
-            session.keeps_its_place(running),
-            session.proved,
-            session.renewed,
+            session.is_safe_from_eviction(running),
+            session.is_authenticated,
+            session.renewed_at,
         )
     }
 
@@ -293,24 +300,24 @@ impl Sessions {
 
         // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved
         // sessions are kept, and they are evicted first.
-        self.make_room(
-            UNPROVED_MAX,
-            |session| session.relationship == relationship && !session.proved,
+        self.evict_if_at_limit(
+            UNAUTHENTICATED_MAX,
+            |session| session.relationship == relationship && !session.is_authenticated,
             running,
         );
-        self.make_room(
-            OF_ONE_PEER_MAX,
+        self.evict_if_at_limit(
+            SESSIONS_PER_PEER_MAX,
             |session| session.relationship == relationship,
             running,
         );
         if is_pending {
-            self.make_room(PENDING_SESSIONS_MAX, |session| session.is_pending, running);
+            self.evict_if_at_limit(PENDING_SESSIONS_MAX, |session| session.is_pending, running);
         }
-        self.make_room(SESSIONS_MAX, |_| true, running);
+        self.evict_if_at_limit(SESSIONS_MAX, |_| true, running);
 
         // A peer can't extend its protection from eviction by sending another hello.
         let since = self
-            .of(relationship)
+            .newest(relationship)
             .and_then(|used| self.live.get(&used))
             .map_or(running, |used| used.since);
         let session = Session {
@@ -320,37 +327,37 @@ impl Sessions {
             keys,
             counter: 0,
             window: ReplayWindow::default(),
-            proved: false,
-            under_way: false,
-            wanted: false,
+            is_authenticated: false,
+            has_request_in_flight: false,
+            needs_request: false,
             have: 0,
             sent: 0,
-            had: 0,
+            have_at_request: 0,
             has_peer_position: false,
             is_pause_over: false,
             renew_every: None,
             lacks_head: false,
-            renewed: running,
+            renewed_at: running,
             is_pending,
             since,
-            resuming: generation == RESTORE_GENERATION,
-            is_doubtful: false,
-            left_entries: false,
+            is_resuming: generation == RESTORE_GENERATION,
+            is_unconfirmed: false,
+            has_skipped_entries: false,
             reports: 0,
             objection: None,
-            challenged: None,
-            floor: 0,
-            is_asked: false,
+            challenge_counter: None,
+            head_floor: 0,
+            has_forced_request: false,
             is_probed: false,
-            leaving: Leaving::default(),
+            dismissal: DismissalState::default(),
         };
         self.live.insert(id, session);
     }
 }
 
 impl Session {
-    fn keeps_its_place(&self, running: Duration) -> bool {
-        self.proved && !self.leaving.is_told && running < self.since + PLACE_KEPT
+    fn is_safe_from_eviction(&self, running: Duration) -> bool {
+        self.is_authenticated && !self.dismissal.is_sent && running < self.since + EVICTION_GRACE
     }
 }
 
@@ -398,7 +405,7 @@ mod tests {
             Pairing::Confirmed
         };
         sessions.insert(id, peer(number), 0, pairing, keys, running);
-        sessions.prove(id, 0);
+        sessions.mark_authenticated(id, 0);
     }
 
     #[test]
@@ -406,15 +413,15 @@ mod tests {
         let mut sessions = Sessions::default();
         let customers = SESSIONS_MAX - PENDING_SESSIONS_MAX;
         (0..customers).for_each(|number| greet(&mut sessions, (number, 0), false, Duration::ZERO));
-        (1_000..1_200).for_each(|number| greet(&mut sessions, (number, 0), true, PLACE_KEPT));
-        assert!((0..customers).all(|number| sessions.is_live(peer(number))));
+        (1_000..1_200).for_each(|number| greet(&mut sessions, (number, 0), true, EVICTION_GRACE));
+        assert!((0..customers).all(|number| sessions.is_connected(peer(number))));
 
         for (number, nth) in (0..10).flat_map(|number| (1..8).map(move |nth| (number, nth))) {
-            greet(&mut sessions, (number, nth), false, PLACE_KEPT * 2);
+            greet(&mut sessions, (number, nth), false, EVICTION_GRACE * 2);
         }
 
         let left = (0..customers)
-            .filter(|number| sessions.is_live(peer(*number)))
+            .filter(|number| sessions.is_connected(peer(*number)))
             .count();
         assert!(
             left + 1 >= customers,

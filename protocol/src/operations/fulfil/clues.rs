@@ -5,11 +5,11 @@
 //! whether it is only their own claim. A clue never links or includes a record. It only leads to a
 //! guess that the company decides about.
 
-use super::holdings::{self, Holding};
+use super::holdings::{self, HeldRecord};
 use crate::{
     exchanges::rights::{Request, Right},
     model::path::FieldName,
-    peer::{case::Case, chosen::Chosen, relationship::Relationship},
+    peer::{case::Case, chosen_labels::ChosenLabels, relationship::Relationship},
     step::{
         task::Task,
         tx::{StepResult, Tx},
@@ -23,7 +23,7 @@ const CLUE_MAX_BYTES: usize = 256;
 
 /// What a clue is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Sort {
+pub enum ClueKind {
     /// A customer number, an account, or a number in the request's text.
     Number,
     /// An email address.
@@ -40,27 +40,27 @@ pub enum Sort {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Clue {
     /// Whether it comes from the asker alone.
-    pub is_own_word: bool,
+    pub is_self_reported: bool,
     /// What the text is.
-    pub sort: Sort,
+    pub kind: ClueKind,
     /// The text to search for, of at most 256 bytes.
     pub text: String,
 }
 
 impl Clue {
     /// A clue that comes from the asker alone.
-    fn claimed(kind: Sort, text: &str) -> Self {
+    fn claimed(kind: ClueKind, text: &str) -> Self {
         Self {
-            is_own_word: true,
-            sort: kind,
+            is_self_reported: true,
+            kind,
             text: text.trim().to_owned(),
         }
     }
 
     /// A clue that comes from the company.
-    fn known(kind: Sort, text: &str) -> Self {
+    fn known(kind: ClueKind, text: &str) -> Self {
         Self {
-            is_own_word: false,
+            is_self_reported: false,
             ..Self::claimed(kind, text)
         }
     }
@@ -70,7 +70,7 @@ impl Clue {
 #[derive(Debug, Default)]
 pub struct Clues {
     /// The labels that the company chose for the asker.
-    pub chosen: Chosen,
+    pub labels: ChosenLabels,
     /// What the request is about. An empty list means everything.
     pub paths: Vec<String>,
     /// `None` unless the request is for access, portability or erasure.
@@ -79,26 +79,26 @@ pub struct Clues {
 
 /// Gathers the clues for the request with this id prefix. There are none if it is ours or is over.
 #[derive(Debug)]
-pub struct Gather(pub String);
+pub struct GatherClues(pub String);
 
-impl Task for Gather {
+impl Task for GatherClues {
     type Output = Clues;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Clues> {
-        let request = Request::named(tx, &self.0)?;
+        let request = Request::find_by_prefix(tx, &self.0)?;
         if request.is_ours || request.is_over() {
             return Ok(Clues::default());
         }
 
         let peer = Relationship::load(tx, request.relationship)?;
-        let labels = Chosen::of(tx, peer.id)?;
-        let clues = if takes_records(request.body.right) {
-            Some(gather(tx, &peer, &labels, &request)?)
+        let labels = ChosenLabels::load_or_default(tx, peer.id)?;
+        let clues = if covers_all_records(request.body.right) {
+            Some(gather_clues(tx, &peer, &labels, &request)?)
         } else {
             None
         };
         Ok(Clues {
-            chosen: labels,
+            labels,
             paths: request.body.paths,
             clues,
         })
@@ -106,35 +106,35 @@ impl Task for Gather {
 }
 
 /// Whether the answer discloses or erases all records about the asker.
-pub(super) fn takes_records(right: Right) -> bool {
+pub(super) fn covers_all_records(right: Right) -> bool {
     right.brings_records() || right == Right::Erase
 }
 
 /// Collects the clues from all sources, sorted and without repeats. Those of the company come
 /// first.
-fn gather(
+fn gather_clues(
     tx: &Tx<'_>,
     peer: &Relationship,
-    labels: &Chosen,
+    labels: &ChosenLabels,
     request: &Request,
 ) -> StepResult<Vec<Clue>> {
-    let mut clues = vec![Clue::claimed(Sort::Name, &peer.their_profile.name)];
+    let mut clues = vec![Clue::claimed(ClueKind::Name, &peer.their_profile.name)];
     clues.extend(clues_in_labels(labels));
     clues.extend(clues_in_text(&request.body.text));
 
     // What the customer had corrected stands in the company's record, and is still only their
     // claim.
     let corrected = corrected_fields(tx, peer)?;
-    for holding in holdings::own(tx, peer)? {
+    for holding in holdings::load_own(tx, peer)? {
         if holding.record.kind.as_str() == "contact" {
-            clues.extend(of_card(&holding, |field| corrected.contains(field)));
+            clues.extend(clues_in_card(&holding, |field| corrected.contains(field)));
         }
     }
 
-    for (_, copies) in holdings::lent(tx, peer)? {
+    for (_, copies) in holdings::load_lent(tx, peer)? {
         for copy in copies {
             if copy.record.to_string() == "contact/me" {
-                clues.extend(of_card(&copy, |_| true));
+                clues.extend(clues_in_card(&copy, |_| true));
             }
         }
     }
@@ -143,18 +143,18 @@ fn gather(
     clues.sort();
     clues.dedup();
     Ok(clues
-        .chunk_by(|one, next| one.is_own_word == next.is_own_word)
+        .chunk_by(|one, next| one.is_self_reported == next.is_self_reported)
         .flat_map(|same_source| same_source.iter().take(CLUES_MAX).cloned())
         .collect())
 }
 
-fn clues_in_labels(labels: &Chosen) -> Vec<Clue> {
+fn clues_in_labels(labels: &ChosenLabels) -> Vec<Clue> {
     let mut clues = Vec::new();
     for number in labels.customer.iter().chain(&labels.account) {
         let kind = if number.contains('@') {
-            Sort::Email
+            ClueKind::Email
         } else {
-            Sort::Number
+            ClueKind::Number
         };
         // Beside a customer number, the account is a login that the customer may have chosen.
         let is_login = labels
@@ -169,7 +169,7 @@ fn clues_in_labels(labels: &Chosen) -> Vec<Clue> {
     }
 
     if let Some(name) = &labels.name {
-        clues.push(Clue::known(Sort::Name, name));
+        clues.push(Clue::known(ClueKind::Name, name));
     }
     clues
 }
@@ -180,9 +180,9 @@ fn clues_in_text(text: &str) -> Vec<Clue> {
     for word in text.split_whitespace() {
         let word = word.trim_matches(|end: char| !end.is_alphanumeric());
         if word.contains('@') {
-            clues.push(Clue::claimed(Sort::Email, word));
+            clues.push(Clue::claimed(ClueKind::Email, word));
         } else if word.bytes().filter(u8::is_ascii_digit).count() > 2 {
-            clues.push(Clue::claimed(Sort::Number, word));
+            clues.push(Clue::claimed(ClueKind::Number, word));
         }
     }
     clues
@@ -190,7 +190,7 @@ fn clues_in_text(text: &str) -> Vec<Clue> {
 
 /// The names of the fields that were corrected at this customer's request.
 fn corrected_fields(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<FieldName>> {
-    Ok(Request::with(tx, peer.id)?
+    Ok(Request::load_all_with(tx, peer.id)?
         .into_iter()
         .filter(|request| request.body.right == Right::Rectify)
         .filter_map(|request| request.outcome)
@@ -200,29 +200,29 @@ fn corrected_fields(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<FieldNam
 }
 
 /// The clues in a contact card. Its given and family names are joined into one.
-fn of_card(card: &Holding, is_claimed: impl Fn(&FieldName) -> bool) -> Vec<Clue> {
+fn clues_in_card(card: &HeldRecord, is_claimed: impl Fn(&FieldName) -> bool) -> Vec<Clue> {
     let mut clues = Vec::new();
-    let mut full_name = Clue::known(Sort::Name, "");
+    let mut full_name = Clue::known(ClueKind::Name, "");
     for (field, value) in &card.fields {
         let text = value.to_string();
         let unnumbered = field
             .as_str()
             .trim_end_matches(|last: char| last.is_ascii_digit() || last == '_');
         let kind = match unnumbered {
-            "email" => Sort::Email,
-            "phone" => Sort::Phone,
-            "name" => Sort::Name,
-            "postcode" => Sort::Postcode,
+            "email" => ClueKind::Email,
+            "phone" => ClueKind::Phone,
+            "name" => ClueKind::Name,
+            "postcode" => ClueKind::Postcode,
             "given_name" | "family_name" => {
-                full_name.is_own_word |= is_claimed(field);
+                full_name.is_self_reported |= is_claimed(field);
                 full_name.text = format!("{} {text}", full_name.text);
                 continue;
             }
             _ => continue,
         };
         clues.push(Clue {
-            is_own_word: is_claimed(field),
-            sort: kind,
+            is_self_reported: is_claimed(field),
+            kind,
             text,
         });
     }

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use crate::{
     exchanges::{
-        offers::Personal,
-        rights::{COMPANY_LOG, FORMER_VALUE, Item, LENT_COPY, names},
+        offers::PersonalItem,
+        rights::{COMPANY_LOG, FORMER_VALUE, Item, LENT_COPY, path_covers},
     },
     model::{
         id::Pseudonym,
@@ -31,28 +31,28 @@ const LINES_PER_RECORD: usize = 100;
 const LINE_MAX_CHARS: usize = 500;
 
 /// Some or all fields of one record that a company holds about a person.
-pub(super) struct Holding {
+pub(super) struct HeldRecord {
     pub(super) record: RecordPath,
     pub(super) fields: Vec<(FieldName, Value)>,
 }
 
-impl Holding {
+impl HeldRecord {
     /// Whether a path of a request names any of its fields.
     pub(super) fn has_path(&self, path: &str) -> bool {
         let kind = self.record.kind.as_str();
         let id = self.record.id.as_str();
-        self.names()
-            .any(|field| names(path, kind, id, field.as_str()))
+        self.field_names()
+            .any(|field| path_covers(path, kind, id, field.as_str()))
     }
 
     /// Takes out the fields that one of these paths names.
-    pub(super) fn take(&mut self, paths: &[String]) -> Self {
+    pub(super) fn split_off(&mut self, paths: &[String]) -> Self {
         let kind = self.record.kind.as_str();
         let id = self.record.id.as_str();
         let is_named = |(field, _): &(FieldName, Value)| {
             paths
                 .iter()
-                .any(|path| names(path, kind, id, field.as_str()))
+                .any(|path| path_covers(path, kind, id, field.as_str()))
         };
         let (fields, rest) = std::mem::take(&mut self.fields)
             .into_iter()
@@ -64,7 +64,7 @@ impl Holding {
         }
     }
 
-    pub(super) fn names(&self) -> impl Iterator<Item = &FieldName> {
+    pub(super) fn field_names(&self) -> impl Iterator<Item = &FieldName> {
         self.fields.iter().map(|(name, _)| name)
     }
 
@@ -72,7 +72,7 @@ impl Holding {
     /// criteria.
     pub(super) fn drop_conclusions(&mut self) {
         let concluded: Vec<String> = self
-            .names()
+            .field_names()
             .filter_map(|name| name.as_str().strip_suffix(CONCLUDED))
             .map(str::to_owned)
             .collect();
@@ -84,14 +84,14 @@ impl Holding {
 
     /// Blanks criteria from when the record was about another peer. Their field stays, since it
     /// marks a conclusion.
-    pub(super) fn blank_anothers_criteria(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
+    pub(super) fn blank_foreign_criteria(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         for (name, value) in &mut self.fields {
             if !name.as_str().ends_with(CONCLUDED) {
                 continue;
             }
 
-            let last_foreign_version = record::last_about_another(tx, &self.record)?;
-            let current = record::present(tx, &self.record.field(name.clone()))?;
+            let last_foreign_version = record::last_version_about_another(tx, &self.record)?;
+            let current = record::current_value(tx, &self.record.field(name.clone()))?;
             if current.is_some_and(|field| field.version <= last_foreign_version) {
                 *value = Value::text("?");
             }
@@ -100,7 +100,7 @@ impl Holding {
     }
 
     /// Converts each field to an item of an answer.
-    pub(super) fn items(self, pseudonym: Option<Pseudonym>) -> impl Iterator<Item = Item> {
+    pub(super) fn into_items(self, pseudonym: Option<Pseudonym>) -> impl Iterator<Item = Item> {
         self.fields.into_iter().map(move |(name, value)| Item {
             path: self.record.field(name),
             pseudonym,
@@ -110,20 +110,20 @@ impl Holding {
 }
 
 /// The company's own records about a person.
-pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>> {
+pub(super) fn load_own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<HeldRecord>> {
     let mut records = Vec::new();
-    for key in tx.keys(&Key::all_among(peer.id))? {
+    for key in tx.scan_keys(&Key::records_about(peer.id))? {
         let row: RecordRow = tx
-            .packed(&key.indexed_record_key())?
+            .get_packed(&key.indexed_record_key())?
             .ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?;
 
         let mut fields = Vec::new();
         for field in &row.fields {
-            if let Some(current) = record::present_in(tx, &row, &field.name)? {
+            if let Some(current) = record::current_value_in(tx, &row, &field.name)? {
                 fields.push((field.name.clone(), current.value));
             }
         }
-        records.push(Holding {
+        records.push(HeldRecord {
             record: row.path(),
             fields,
         });
@@ -135,12 +135,15 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>>
 
 /// The customer's quote requests, what they follow and chose, and the messages, each in the form of
 /// a record.
-pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Personal, Holding)>> {
+pub(super) fn load_shopping(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+) -> StoreResult<Vec<(PersonalItem, HeldRecord)>> {
     let mut records = Vec::new();
-    for personal in Personal::of(tx, peer)? {
-        let (kind, id) = personal.name();
-        let holding = Holding {
-            record: made(kind, &id),
+    for personal in PersonalItem::load_all(tx, peer)? {
+        let (kind, id) = personal.kind_and_id();
+        let holding = HeldRecord {
+            record: synthetic_path(kind, &id),
             fields: personal.fields(),
         };
         records.push((personal, holding));
@@ -149,9 +152,12 @@ pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Per
 }
 
 /// Each grant from the person with its stored copies, even if its lease has run out.
-pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Grant, Vec<Holding>)>> {
+pub(super) fn load_lent(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+) -> StoreResult<Vec<(Grant, Vec<HeldRecord>)>> {
     let mut grants = Vec::new();
-    for grant in Grant::open_with(tx, peer.id)? {
+    for grant in Grant::load_open_with(tx, peer.id)? {
         if grant.direction == Direction::Held && grant.mode != Mode::Give {
             let copies = load_copies(tx, &grant)?;
             grants.push((grant, copies));
@@ -162,17 +168,18 @@ pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Grant, 
 
 /// The stored values of a held grant, by record. The records of a column are named by their
 /// pseudonyms.
-fn load_copies(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<Holding>> {
+fn load_copies(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<HeldRecord>> {
     let mut records: BTreeMap<RecordPath, Vec<(FieldName, Value)>> = BTreeMap::new();
-    for index in grant.live_selectors() {
+    for index in grant.live_indexes() {
         let selector = grant.selector(index);
-        for key in tx.keys(&Key::cells_of(grant.scoped(), index))? {
+        for key in tx.scan_keys(&Key::cells_of(grant.scoped(), index))? {
             let pseudonym = key.cell_pseudonym();
             let (record, pseudonym) = match selector {
                 Selector::Field(path) => (path.record.clone(), None),
-                Selector::Column { kind, .. } => {
-                    (made(kind.as_str(), &pseudonym.long()), Some(pseudonym))
-                }
+                Selector::Column { kind, .. } => (
+                    synthetic_path(kind.as_str(), &pseudonym.long()),
+                    Some(pseudonym),
+                ),
             };
 
             if let Some(value) = reading::stored_value(tx, grant, index, pseudonym)? {
@@ -183,53 +190,56 @@ fn load_copies(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<Holding>> {
     }
     Ok(records
         .into_iter()
-        .map(|(record, fields)| Holding { record, fields })
+        .map(|(record, fields)| HeldRecord { record, fields })
         .collect())
 }
 
 /// Converts a lent copy to its form in an answer. Under its original kind it would count twice in
 /// the person's sums.
-pub(super) fn as_copy(
+pub(super) fn to_disclosed_copy(
     peer: &Relationship,
     grant: &Grant,
-    Holding { record, mut fields }: Holding,
-) -> Holding {
-    fields.push((FieldName::known("copy_of"), Value::text(record.to_string())));
+    HeldRecord { record, mut fields }: HeldRecord,
+) -> HeldRecord {
+    fields.push((
+        FieldName::from_literal("copy_of"),
+        Value::text(record.to_string()),
+    ));
     let purpose = Value::text(grant.purpose.as_str());
-    fields.push((FieldName::known("lent_for"), purpose));
+    fields.push((FieldName::from_literal("lent_for"), purpose));
 
     let id = format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long());
-    Holding {
-        record: made(LENT_COPY, &id),
+    HeldRecord {
+        record: synthetic_path(LENT_COPY, &id),
         fields,
     }
 }
 
 /// Converts a record of a system to its form in an answer. Its id there includes the system's name,
 /// since the node and other systems may have records of the same name.
-pub(super) fn as_systems(
+pub(super) fn to_disclosed_system_record(
     peer: &Relationship,
     system: &str,
-    Holding { record, mut fields }: Holding,
-) -> Holding {
+    HeldRecord { record, mut fields }: HeldRecord,
+) -> HeldRecord {
     fields.push((FieldName::id(), Value::text(record.id.as_str())));
     let id = format!("{system}.{}", peer.pseudonym(&record).long());
-    Holding {
-        record: made(record.kind.as_str(), &id),
+    HeldRecord {
+        record: synthetic_path(record.kind.as_str(), &id),
         fields,
     }
 }
 
 /// The superseded values of a record's fields, each as a record of its own. Values from when the
 /// record was about another peer are left out.
-pub(super) fn former(
+pub(super) fn load_former_values(
     tx: &Tx<'_>,
     peer: &Relationship,
-    holding: &Holding,
-) -> StepResult<Vec<Holding>> {
-    let last_foreign_version = record::last_about_another(tx, &holding.record)?;
+    holding: &HeldRecord,
+) -> StepResult<Vec<HeldRecord>> {
+    let last_foreign_version = record::last_version_about_another(tx, &holding.record)?;
     let mut records = Vec::new();
-    for name in holding.names() {
+    for name in holding.field_names() {
         let path = holding.record.field(name.clone());
         let history = record::history(tx, &path, &Page::ALL)?.items;
         let superseded = history.into_iter().skip(1);
@@ -237,12 +247,12 @@ pub(super) fn former(
         for old in superseded.filter(|old| old.version > last_foreign_version) {
             let id = format!("{}.{}", peer.pseudonym(&path.record).long(), old.version);
             let fields = vec![
-                (FieldName::known("of"), Value::text(old.path)),
-                (FieldName::known("value"), old.value),
-                (FieldName::known("since"), Value::from(old.at)),
+                (FieldName::from_literal("of"), Value::text(old.path)),
+                (FieldName::from_literal("value"), old.value),
+                (FieldName::from_literal("since"), Value::from(old.at)),
             ];
-            records.push(Holding {
-                record: made(FORMER_VALUE, &id),
+            records.push(HeldRecord {
+                record: synthetic_path(FORMER_VALUE, &id),
                 fields,
             });
         }
@@ -252,7 +262,7 @@ pub(super) fn former(
 
 /// The log of the relationship as the company stores it, and the names and addresses under which it
 /// knows the person.
-pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Holding>> {
+pub(super) fn load_log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<HeldRecord>> {
     let addresses = peer
         .their_profile
         .addresses
@@ -261,30 +271,33 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Holding>> 
         .map(Scalar::Text)
         .collect();
     let fields = vec![
-        (FieldName::known("known_as"), Value::text(&peer.petname)),
         (
-            FieldName::known("calls_itself"),
+            FieldName::from_literal("known_as"),
+            Value::text(&peer.petname),
+        ),
+        (
+            FieldName::from_literal("calls_itself"),
             Value::text(&peer.their_profile.name),
         ),
-        (FieldName::known("addresses"), Value::List(addresses)),
+        (FieldName::from_literal("addresses"), Value::List(addresses)),
     ];
 
-    let mut records = vec![Holding {
-        record: made(COMPANY_LOG, "who"),
+    let mut records = vec![HeldRecord {
+        record: synthetic_path(COMPANY_LOG, "who"),
         fields,
     }];
 
-    let query = view::Log {
+    let query = view::ListEntries {
         peer: Some(peer.id.long()),
         since: None,
         page: Page::ALL,
     };
-    let entries = view::entries(tx, &query)?.items;
+    let entries = view::list_entries(tx, &query)?.items;
     for (number, chunk) in entries.chunks(LINES_PER_RECORD).enumerate() {
         let lines = chunk.iter().map(log_line).collect();
-        records.push(Holding {
-            record: made(COMPANY_LOG, &number.to_string()),
-            fields: vec![(FieldName::known("lines"), Value::List(lines))],
+        records.push(HeldRecord {
+            record: synthetic_path(COMPANY_LOG, &number.to_string()),
+            fields: vec![(FieldName::from_literal("lines"), Value::List(lines))],
         });
     }
     Ok(records)
@@ -299,10 +312,13 @@ fn log_line(entry: &EntryView) -> Scalar {
 
 /// Finds the field that a correction refers to. It is in the record with that id, or else in the
 /// person's only record of that kind that has the field.
-pub(super) fn meant(own: &[Holding], path: &FieldPath) -> Option<(FieldPath, Value)> {
+pub(super) fn find_corrected_field(
+    own: &[HeldRecord],
+    path: &FieldPath,
+) -> Option<(FieldPath, Value)> {
     let has_exact_record = own.iter().any(|holding| holding.record == path.record);
     let mut matches = Vec::new();
-    for Holding { record, fields } in own {
+    for HeldRecord { record, fields } in own {
         let is_candidate = if has_exact_record {
             *record == path.record
         } else {
@@ -323,7 +339,7 @@ pub(super) fn meant(own: &[Holding], path: &FieldPath) -> Option<(FieldPath, Val
 }
 
 /// The path of a record that exists only in an answer.
-fn made(kind: &str, id: &str) -> RecordPath {
+fn synthetic_path(kind: &str, id: &str) -> RecordPath {
     RecordPath {
         kind: Kind::parse(kind).expect("a plain name"),
         id: RecordId::parse(id).expect("a plain id"),

@@ -11,13 +11,13 @@ use std::{
 
 use serde::{Deserialize, Serialize};
 
-use super::holdings::Holding;
+use super::holdings::HeldRecord;
 use crate::{
     exchanges::rights::{
         Request, RequestId, Right, SystemKeeps, SystemOutcome, tasks::is_in_doubt,
     },
     model::{
-        audit::Deed,
+        audit::AuditAction,
         codec::Coded,
         id::RelationshipId,
         limits::{FIELDS_PER_RECORD_MAX, PART_GROUND_MAX_BYTES, PART_KINDS_MAX, STEP_MAX_BYTES},
@@ -26,10 +26,10 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    peer::{case::Case, chosen::Chosen, relationship::Relationship},
+    peer::{case::Case, chosen_labels::ChosenLabels, relationship::Relationship},
     sharing::{
         audit,
-        feed::Head,
+        feed::FeedHead,
         systems::{self, System},
     },
     step::{
@@ -53,7 +53,7 @@ pub type SystemRecord = (RecordPath, Vec<(FieldName, Value)>);
 
 /// What a page reports beside its records.
 #[derive(Debug, Serialize, Deserialize)]
-struct Said {
+struct PageReport {
     erased: Vec<(Kind, u32)>,
     kept: Vec<SystemKeeps>,
 }
@@ -61,7 +61,7 @@ struct Said {
 /// Page 0 of a part.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct PartRow {
-    pages: Vec<Said>,
+    pages: Vec<PageReport>,
     /// The kinds and fields of its records. The signed answer names them all, so they are bounded.
     columns: Vec<(Kind, FieldName)>,
     is_complete: bool,
@@ -75,14 +75,14 @@ impl Coded for PageRow {}
 
 impl PartRow {
     /// Sums up all pages, for the system of this name.
-    fn outcome(self, name: String) -> SystemOutcome {
+    fn into_outcome(self, name: String) -> SystemOutcome {
         let mut outcome = SystemOutcome {
             name,
             ..SystemOutcome::default()
         };
-        for Said { erased, kept } in self.pages {
+        for PageReport { erased, kept } in self.pages {
             for (kind, records) in erased {
-                count(&mut outcome.erased, &kind, records);
+                add_to_count(&mut outcome.erased, &kind, records);
             }
             outcome.kept.extend(kept);
         }
@@ -116,14 +116,14 @@ impl PartRow {
 }
 
 /// Adds records to the count of their kind.
-pub(super) fn count(list: &mut Vec<(Kind, u32)>, kind: &Kind, records: u32) {
+pub(super) fn add_to_count(list: &mut Vec<(Kind, u32)>, kind: &Kind, records: u32) {
     match list.iter_mut().find(|(counted, _)| counted == kind) {
         Some((_, total)) => *total = total.saturating_add(records),
         None => list.push((kind.clone(), records)),
     }
 }
 
-fn key(tx: &Tx<'_>, request: &Request, system: &str, page: u32) -> Key {
+fn page_key(tx: &Tx<'_>, request: &Request, system: &str, page: u32) -> Key {
     Key::system_part(
         request.relationship,
         request.body.request.into(),
@@ -136,19 +136,19 @@ fn key(tx: &Tx<'_>, request: &Request, system: &str, page: u32) -> Key {
 #[derive(Default)]
 pub(super) struct Parts {
     /// What each system reports, with its records. Nothing is counted as given yet.
-    pub(super) given: Vec<(SystemOutcome, Vec<Holding>)>,
+    pub(super) given: Vec<(SystemOutcome, Vec<HeldRecord>)>,
     /// The names of the systems whose part is missing or incomplete.
     pub(super) waiting_for: Vec<String>,
 }
 
 impl Parts {
-    pub(super) fn of(tx: &Tx<'_>, request: &Request) -> StoreResult<Self> {
+    pub(super) fn load(tx: &Tx<'_>, request: &Request) -> StoreResult<Self> {
         let mut parts = Self::default();
-        for System { name, .. } in System::all(tx)?
+        for System { name, .. } in System::load_all(tx)?
             .into_iter()
             .filter(|system| system.answers_rights)
         {
-            let Some(row) = complete(tx, request, &name)? else {
+            let Some(row) = find_complete_part(tx, request, &name)? else {
                 parts.waiting_for.push(name);
                 continue;
             };
@@ -157,32 +157,40 @@ impl Parts {
             let mut records = BTreeMap::new();
             for page in (1..).take(row.pages.len()) {
                 let PageRow(of_page) = tx
-                    .get(&key(tx, request, &name, page))?
+                    .get(&page_key(tx, request, &name, page))?
                     .ok_or_else(|| StoreFault::damaged("a page of a system's part is missing"))?;
                 records.extend(of_page);
             }
 
             let records = records
                 .into_iter()
-                .map(|(record, fields)| Holding { record, fields })
+                .map(|(record, fields)| HeldRecord { record, fields })
                 .collect();
-            parts.given.push((row.outcome(name), records));
+            parts.given.push((row.into_outcome(name), records));
         }
         Ok(parts)
     }
 }
 
-fn complete(tx: &Tx<'_>, request: &Request, system: &str) -> StoreResult<Option<PartRow>> {
+fn find_complete_part(
+    tx: &Tx<'_>,
+    request: &Request,
+    system: &str,
+) -> StoreResult<Option<PartRow>> {
     Ok(tx
-        .get::<PartRow>(&key(tx, request, system, 0))?
+        .get::<PartRow>(&page_key(tx, request, system, 0))?
         .filter(|row| row.is_complete))
 }
 
 /// The names of the systems that owe a part of this answer, and have not completed it.
-fn waiting_for(tx: &Tx<'_>, request: &Request, systems: &[System]) -> StoreResult<Vec<String>> {
+fn systems_without_part(
+    tx: &Tx<'_>,
+    request: &Request,
+    systems: &[System],
+) -> StoreResult<Vec<String>> {
     let mut names = Vec::new();
     for system in systems.iter().filter(|system| system.answers_rights) {
-        if complete(tx, request, &system.name)?.is_none() {
+        if find_complete_part(tx, request, &system.name)?.is_none() {
             names.push(system.name.clone());
         }
     }
@@ -211,20 +219,21 @@ pub struct OpenRequest {
 /// Lists the open requests to a company, by due date. Those whose asker is in doubt are left out,
 /// since a system could not undo what it did for a thief.
 #[derive(Debug)]
-pub struct ListOpen(pub Page);
+pub struct ListOpenRequests(pub Page);
 
-impl Task for ListOpen {
+impl Task for ListOpenRequests {
     type Output = Listing<OpenRequest>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        Head::of(tx)?;
+        FeedHead::load_for_company(tx)?;
         let Self(page) = self;
-        let systems = System::all(tx)?;
+        let systems = System::load_all(tx)?;
 
         // The cursor is the position in the order, so that it stays valid when its own request
         // ends.
-        let position = |request: &Request| place(request.answer_due(), &request.shown.long());
-        let mut requests = Request::all_open(tx)?;
+        let position =
+            |request: &Request| request_cursor(request.answer_due(), &request.shown_id.long());
+        let mut requests = Request::load_all_open(tx)?;
         requests.retain(|request| !request.is_ours);
         if let Some(after) = &page.after {
             requests.retain(|request| position(request) > *after);
@@ -243,12 +252,13 @@ impl Task for ListOpen {
 
             last = Some(position(&request));
             items.push(OpenRequest {
-                request: request.shown,
+                request: request.shown_id,
                 person: request.relationship,
-                customer: Chosen::of(tx, request.relationship)?.number(),
+                customer: ChosenLabels::load_or_default(tx, request.relationship)?
+                    .customer_or_account(),
                 right: request.body.right,
                 due: request.answer_due(),
-                waiting_for: waiting_for(tx, &request, &systems)?,
+                waiting_for: systems_without_part(tx, &request, &systems)?,
                 paths: request.body.paths,
             });
         }
@@ -256,10 +266,10 @@ impl Task for ListOpen {
     }
 }
 
-/// The position of a request in [`ListOpen`], as text that sorts in that order. It is also the
-/// cursor after the request.
+/// The position of a request in [`ListOpenRequests`], as text that sorts in that order. It is also
+/// the cursor after the request.
 #[must_use]
-pub fn place(due: Timestamp, request: &str) -> String {
+pub fn request_cursor(due: Timestamp, request: &str) -> String {
     format!("{:020}{request}", due.as_millis())
 }
 
@@ -295,18 +305,18 @@ impl fmt::Debug for PutPart {
 
 impl PutPart {
     /// Finds the open request that this part is for.
-    fn find(&self, tx: &Tx<'_>) -> StepResult<Request> {
+    fn find_request(&self, tx: &Tx<'_>) -> StepResult<Request> {
         let is_theirs = |request: &Request| {
             self.person
                 .as_ref()
                 .is_none_or(|person| *person == request.relationship.long())
         };
-        let request = Request::named_among(tx, &self.request, |request| {
+        let request = Request::find_by_prefix_where(tx, &self.request, |request| {
             !request.is_ours && is_theirs(request)
         })?;
         if request.is_over() {
             return Err(Refusal::CaseIsOver {
-                id: request.shown.to_string(),
+                id: request.shown_id.to_string(),
                 verb: "rights".to_owned(),
             }
             .into());
@@ -319,7 +329,7 @@ impl PutPart {
 
     /// Refuses invalid or repeated records, and anything that is kept without a ground or until a
     /// time in the past.
-    fn check(&self, request: &Request, now: Timestamp) -> Result<(), Refusal> {
+    fn validate(&self, request: &Request, now: Timestamp) -> Result<(), Refusal> {
         if !self.records.is_empty() && !request.body.right.brings_records() {
             return Err(Refusal::PartTakesNoRecords {});
         }
@@ -338,7 +348,7 @@ impl PutPart {
                 }
                 value
                     .clone()
-                    .checked()
+                    .validated()
                     .map_err(|error| Refusal::bad_value(&path(), &error))?;
             }
         }
@@ -359,15 +369,15 @@ impl Task for PutPart {
     type Output = Vec<String>;
 
     fn run(mut self, tx: &mut Tx<'_>) -> StepResult<Vec<String>> {
-        if !System::named(tx, &self.system)?.answers_rights {
+        if !System::load(tx, &self.system)?.answers_rights {
             return Err(Refusal::OwesNoPart { name: self.system }.into());
         }
 
-        let request = self.find(tx)?;
+        let request = self.find_request(tx)?;
         self.erased.retain(|(_, records)| *records > 0);
         self.kept.retain(|kept| kept.records > 0);
-        self.check(&request, tx.wall())?;
-        audit::note_deed(tx, request.relationship, Deed::Answered);
+        self.validate(&request, tx.wall())?;
+        audit::note_action(tx, request.relationship, AuditAction::Answered);
 
         let Self {
             system,
@@ -378,7 +388,7 @@ impl Task for PutPart {
             kept,
             ..
         } = self;
-        let summary_key = key(tx, &request, &system, 0);
+        let summary_key = page_key(tx, &request, &system, 0);
         let mut summary = match tx.get::<PartRow>(&summary_key)? {
             Some(summary) if page != 1 => summary,
             _ => PartRow::default(),
@@ -394,22 +404,22 @@ impl Task for PutPart {
 
         summary.add_columns(&records);
         summary.pages.truncate(page as usize - 1);
-        summary.pages.push(Said { erased, kept });
+        summary.pages.push(PageReport { erased, kept });
         summary.is_complete = !more;
 
         let record_count = records.len();
         let page_row = PageRow(records);
-        let fits = record_count <= PAGE_RECORDS_MAX && page_row.encoded_bytes() <= PAGE_MAX_BYTES;
+        let fits = record_count <= PAGE_RECORDS_MAX && page_row.encoded_len() <= PAGE_MAX_BYTES;
         if !fits || page + u32::from(more) > PAGES_MAX || !summary.is_within_limits() {
             return Err(Refusal::PartTooLarge {}.into());
         }
 
-        let this_page = key(tx, &request, &system, page);
-        let last_page = key(tx, &request, &system, PAGES_MAX);
+        let this_page = page_key(tx, &request, &system, page);
+        let last_page = page_key(tx, &request, &system, PAGES_MAX);
         let prefix = Key::system_parts_of(request.relationship, request.body.request.into());
         systems::shred_parts(tx, &prefix, |row| (&this_page..=&last_page).contains(&row))?;
         tx.put(&this_page, &page_row);
         tx.put(&summary_key, &summary);
-        Ok(waiting_for(tx, &request, &System::all(tx)?)?)
+        Ok(systems_without_part(tx, &request, &System::load_all(tx)?)?)
     }
 }

@@ -9,10 +9,10 @@ use crate::{
         id::RelationshipId,
         path::{FieldName, FieldPath, Selector},
     },
-    peer::{about, case::Case, relationship::Relationship},
+    peer::{case::Case, relationship::Relationship, subject},
     sharing::{delivery::Followers, grant::Grant},
     step::{
-        command::{ImportItem, Mode, PeerState, Whose},
+        command::{ImportItem, Mode, PeerState, RecordSubject},
         store::StoreResult,
         tx::Tx,
     },
@@ -29,23 +29,26 @@ pub(super) enum FieldIs {
 pub(super) struct Holders {
     followers: Followers,
     /// The selectors that are read live, each with its holder. `None` until they are needed.
-    live: Option<Vec<(RelationshipId, Selector)>>,
+    live_selectors: Option<Vec<(RelationshipId, Selector)>>,
 }
 
 impl Holders {
-    pub(super) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+    pub(super) fn new(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(Self {
-            followers: Followers::of(tx)?,
-            live: None,
+            followers: Followers::new(tx)?,
+            live_selectors: None,
         })
     }
 
     /// Whether a peer would be notified of this item's record if it were new. Only a field that has
     /// had a value can be lent by name, so that takes a column.
-    pub(super) fn follow_new(&mut self, tx: &Tx<'_>, item: &ImportItem) -> StoreResult<bool> {
+    pub(super) fn would_follow_new(&mut self, tx: &Tx<'_>, item: &ImportItem) -> StoreResult<bool> {
         let names = item.fields.iter().map(|(name, _)| name);
         for name in names.chain([&FieldName::id()]) {
-            if self.followers.any_of_column(tx, &item.record.kind, name)? {
+            if self
+                .followers
+                .is_column_followed(tx, &item.record.kind, name)?
+            {
                 return Ok(true);
             }
         }
@@ -55,22 +58,24 @@ impl Holders {
     /// The petnames of up to `limit` peers that would see a change of this field. A new field
     /// counts only for peers that hold it by name, since lending a column includes its future
     /// values.
-    pub(super) fn named(
+    pub(super) fn affected_petnames(
         &mut self,
         tx: &Tx<'_>,
         path: &FieldPath,
         field: FieldIs,
         limit: usize,
     ) -> StoreResult<Vec<String>> {
-        let audience = about::audience(tx, &path.record)?;
-        let live = match (audience, &mut self.live) {
-            (Whose::Peer(peer), _) => &live_readers(tx, Grant::open_with(tx, peer)?),
+        let audience = subject::load_audience(tx, &path.record)?;
+        let live = match (audience, &mut self.live_selectors) {
+            (RecordSubject::Peer(peer), _) => {
+                &collect_live_selectors(tx, Grant::load_open_with(tx, peer)?)
+            }
             (_, Some(cached)) => &*cached,
-            (_, cache) => &*cache.insert(live_readers(tx, Grant::all_open(tx)?)),
+            (_, cache) => &*cache.insert(collect_live_selectors(tx, Grant::load_all_open(tx)?)),
         };
         let is_affected = |peer, selector: &Selector| {
             let is_by_name = matches!(selector, Selector::Field(_));
-            (field == FieldIs::Existing || is_by_name) && audience.goes_to(peer, selector)
+            (field == FieldIs::Existing || is_by_name) && audience.may_go_to(peer, selector)
         };
 
         let mut peers: BTreeSet<RelationshipId> = live
@@ -79,7 +84,9 @@ impl Holders {
             .map(|(peer, _)| *peer)
             .take(limit)
             .collect();
-        let followers = self.followers.of_field(tx, path, audience, is_affected)?;
+        let followers = self
+            .followers
+            .peers_following(tx, path, audience, is_affected)?;
         peers.extend(followers.into_iter().take(limit));
 
         let mut names = Vec::new();
@@ -95,14 +102,14 @@ impl Holders {
 }
 
 /// The selectors that these grants let their holders read live, each with its holder.
-fn live_readers(tx: &Tx<'_>, grants: Vec<Grant>) -> Vec<(RelationshipId, Selector)> {
+fn collect_live_selectors(tx: &Tx<'_>, grants: Vec<Grant>) -> Vec<(RelationshipId, Selector)> {
     let mut live = Vec::new();
     for grant in grants {
         if grant.mode == Mode::Reference && grant.is_lending(tx.wall()) {
             let lent = grant
                 .selectors
                 .into_iter()
-                .filter(|lent| lent.taken_back.is_none());
+                .filter(|lent| lent.revoked_at.is_none());
             live.extend(lent.map(|lent| (grant.relationship, lent.selector)));
         }
     }

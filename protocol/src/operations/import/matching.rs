@@ -10,8 +10,8 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use super::{
-    payment::{is_another, is_another_than},
-    places::Place,
+    field_groups::GroupId,
+    payment::{is_other_payment, is_other_payment_than},
 };
 use crate::{
     model::{
@@ -19,20 +19,20 @@ use crate::{
         schema::Schema,
         value::Value,
     },
-    operations::customer_list::NUMBER,
+    operations::customer_list::NUMBER_FIELD,
     peer::{
-        about,
         petname::{EVERYBODY, NOBODY},
+        subject,
     },
     record::{
-        RecordRow,
-        identities::{self, Given, Known},
+        RecordRow, current_value_in, find_row,
+        identities::{self, BlindedSourceId, IndexedRecord},
         import_digests::ImportDigests,
-        load, present_in, row_of,
+        load_value,
     },
     sharing::grant::hex,
     step::{
-        command::{Identity, ImportItem, Settled, Whose},
+        command::{ImportItem, PlannedRecord, RecordIdentity, RecordSubject},
         store::StoreResult,
         table::Key,
         tx::{StepResult, Tx},
@@ -40,12 +40,12 @@ use crate::{
 };
 
 /// How many numbers are tried as a name's suffix before a hash is used instead.
-const NUMBERS_MAX: usize = 100;
+const NUMBERED_SUFFIXES_MAX: usize = 100;
 /// The fields that distinguish two people of the same name, when nothing else is known about them.
-const TELLING: [&str; 4] = ["email", "phone", "birthday", "iban"];
+const DISTINGUISHING_FIELDS: [&str; 4] = ["email", "phone", "birthday", "iban"];
 
 /// The record that an item was matched to.
-pub(super) struct Who {
+pub(super) struct MatchedRecord {
     pub(super) record: RecordPath,
     pub(super) tag: [u8; 16],
     /// The stored record. `None` if it is new.
@@ -53,38 +53,38 @@ pub(super) struct Who {
     pub(super) is_known_by_identifier: bool,
     /// The person removed it, and the file has no value that it did not have before.
     pub(super) stays_removed: bool,
-    given: Option<Given>,
+    identifier: Option<BlindedSourceId>,
     marks: Vec<[u8; 16]>,
 }
 
 /// The blinded forms of an item's identities.
 pub(super) struct Marks {
     /// The source's own identifier for the item, if it has one.
-    pub(super) given: Option<Given>,
+    pub(super) identifier: Option<BlindedSourceId>,
     /// Those that are stored with its record. That of its identifier comes first.
-    pub(super) kept: Vec<[u8; 16]>,
+    pub(super) stored: Vec<[u8; 16]>,
     /// Those of the item's former keys, which are only looked up.
     former: Vec<[u8; 16]>,
 }
 
 impl Marks {
     /// Blinds an item's identities, within the scope of the subject that it names.
-    pub(super) fn of(
+    pub(super) fn new(
         tx: &Tx<'_>,
         kind: &Kind,
-        identity: &Identity,
-        subject: Option<Whose>,
+        identity: &RecordIdentity,
+        subject: Option<RecordSubject>,
     ) -> Self {
-        let scope = within(subject);
+        let scope = identity_scope(subject);
         let mark = |text: &str| tx.identity_tag(kind, &scope, text);
         let mut given = None;
-        let mut stored = Vec::with_capacity(1 + identity.likely.len());
+        let mut stored = Vec::with_capacity(1 + identity.natural_keys.len());
         let mut former = Vec::new();
-        if let Some(text) = &identity.given {
+        if let Some(text) = &identity.source_id {
             let unscoped = tx.identity_tag(kind, b"", text);
-            given = Some(Given {
-                sort: tx.identity_tag(kind, b"sort", sort_of(text)),
-                whole: unscoped,
+            given = Some(BlindedSourceId {
+                prefix_tag: tx.identity_tag(kind, b"sort", identifier_scheme(text)),
+                full_tag: unscoped,
             });
             stored.push(if scope.is_empty() {
                 unscoped
@@ -93,35 +93,35 @@ impl Marks {
             });
         }
 
-        for text in &identity.likely {
-            match text.strip_prefix(Identity::FORMER) {
+        for text in &identity.natural_keys {
+            match text.strip_prefix(RecordIdentity::FORMER_PREFIX) {
                 Some(text) => former.push(mark(text)),
                 None => stored.push(mark(text)),
             }
         }
 
         Self {
-            given,
-            kept: stored,
+            identifier: given,
+            stored,
             former,
         }
     }
 
-    /// All other marks by which [`Who::of`] may find the item's record.
-    pub(super) fn only_looked_up(
+    /// All other marks by which [`MatchedRecord::find`] may find the item's record.
+    pub(super) fn lookup_only(
         &self,
         tx: &Tx<'_>,
         item: &ImportItem,
-        subject: Option<Whose>,
+        subject: Option<RecordSubject>,
     ) -> impl Iterator<Item = [u8; 16]> {
-        let unscoped = match self.given {
-            Some(given) if subject.is_some() => Some(given.whole),
+        let unscoped = match self.identifier {
+            Some(given) if subject.is_some() => Some(given.full_tag),
             _ => None,
         };
         // A row of a customer list may have been imported without a scope.
-        let is_customer_row = subject.is_some() && number_of(item).is_some();
+        let is_customer_row = subject.is_some() && customer_number(item).is_some();
         let keys = if is_customer_row {
-            &item.identity.likely[..]
+            &item.identity.natural_keys[..]
         } else {
             &[]
         };
@@ -137,51 +137,55 @@ impl Marks {
 }
 
 /// What matching needs to know of the import under way.
-pub(super) struct Circumstances<'i> {
+pub(super) struct MatchContext<'i> {
     /// The person's own card. It is matched only if `is_me` is set.
-    pub(super) me: &'i RecordPath,
-    pub(super) me_tag: [u8; 16],
+    pub(super) own_card: &'i RecordPath,
+    pub(super) own_card_tag: [u8; 16],
     pub(super) is_me: bool,
     /// The subject that the item names.
-    pub(super) said: Option<Whose>,
+    pub(super) subject: Option<RecordSubject>,
     /// The subjects that this step has assigned to records.
-    pub(super) assigned: &'i BTreeMap<[u8; 16], Whose>,
+    pub(super) assigned: &'i BTreeMap<[u8; 16], RecordSubject>,
     /// Whether a record was taken by another item of the same import.
     pub(super) is_taken: &'i dyn Fn([u8; 16]) -> bool,
     pub(super) some_were_removed: bool,
 }
 
-impl Circumstances<'_> {
+impl MatchContext<'_> {
     /// Whom a record is about at this point of the step.
-    pub(super) fn whose(&self, tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whose> {
+    pub(super) fn subject_of(
+        &self,
+        tx: &Tx<'_>,
+        record: &RecordPath,
+    ) -> StoreResult<RecordSubject> {
         match self.assigned.get(&tx.record_tag(record)) {
             Some(whose) => Ok(*whose),
-            None => about::whose(tx, record),
+            None => subject::load_subject(tx, record),
         }
     }
 
     /// Whether a record is about somebody other than the subject that the item names.
-    fn is_anothers(&self, tx: &Tx<'_>, record: &RecordPath) -> StoreResult<bool> {
-        let Some(subject) = self.said else {
+    fn is_about_other(&self, tx: &Tx<'_>, record: &RecordPath) -> StoreResult<bool> {
+        let Some(subject) = self.subject else {
             return Ok(false);
         };
-        let stored = self.whose(tx, record)?;
-        Ok(stored != subject && stored != Whose::Nobody)
+        let stored = self.subject_of(tx, record)?;
+        Ok(stored != subject && stored != RecordSubject::Nobody)
     }
 }
 
-impl Who {
-    /// What [`Self::of`] would find for a settled item, without reading an identity. `None` if its
+impl MatchedRecord {
+    /// What [`Self::new`] would find for a settled item, without reading an identity. `None` if its
     /// record turns out to be another item's.
-    pub(super) fn of_settled(
+    pub(super) fn find_settled(
         tx: &Tx<'_>,
         item: &ImportItem,
-        Settled { kind, tag }: Settled,
-        context: &Circumstances<'_>,
+        PlannedRecord { kind, tag }: PlannedRecord,
+        context: &MatchContext<'_>,
     ) -> StoreResult<Option<Self>> {
-        let row: Option<RecordRow> = tx.packed(&Key::record(kind, tag))?;
+        let row: Option<RecordRow> = tx.get_packed(&Key::record(kind, tag))?;
         let is_other_payment = match &row {
-            Some(row) => is_another_than(tx, row, item)?,
+            Some(row) => is_other_payment_than(tx, row, item)?,
             None => false,
         };
         if is_other_payment || (context.is_taken)(tag) {
@@ -191,29 +195,32 @@ impl Who {
         Ok(Some(Self {
             record: item.record.clone(),
             tag,
-            is_known_by_identifier: row.is_some() && item.identity.given.is_some(),
-            stays_removed: row.is_none() && context.some_were_removed && is_no_news(tx, tag, item)?,
+            is_known_by_identifier: row.is_some() && item.identity.source_id.is_some(),
+            stays_removed: row.is_none()
+                && context.some_were_removed
+                && was_all_imported(tx, tag, item)?,
             row,
-            given: None,
+            identifier: None,
             marks: Vec::new(),
         }))
     }
 
     /// Finds the record that an item belongs to, or a free path for a new one.
-    pub(super) fn of(
+    pub(super) fn find(
         tx: &Tx<'_>,
         item: &ImportItem,
-        context: &Circumstances<'_>,
+        context: &MatchContext<'_>,
     ) -> StepResult<Self> {
         // The path of the own card in somebody else's export identifies nothing here, so that card
         // is known by its contents.
-        let is_foreign_own_card =
-            item.identity == Identity::default() && item.record == *context.me && !context.is_me;
+        let is_foreign_own_card = item.identity == RecordIdentity::default()
+            && item.record == *context.own_card
+            && !context.is_me;
         let by_contents;
         let identity = if is_foreign_own_card {
-            by_contents = Identity {
-                given: None,
-                likely: vec![content(tx, item)],
+            by_contents = RecordIdentity {
+                source_id: None,
+                natural_keys: vec![content_key(tx, item)],
             };
             &by_contents
         } else {
@@ -225,20 +232,20 @@ impl Who {
             item,
             context,
             identity,
-            marks: Marks::of(tx, &item.record.kind, identity, context.said),
+            marks: Marks::new(tx, &item.record.kind, identity, context.subject),
             namesakes: Vec::new(),
         };
         Ok(matcher.run()?)
     }
 
     /// Stores the item's identities, so that they lead to this record.
-    pub(super) fn remember(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let target = Known {
+    pub(super) fn store_identities(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let target = IndexedRecord {
             record: self.tag,
-            given: self.given,
+            source_id: self.identifier,
         };
         for mark in &self.marks {
-            identities::note(tx, *mark, target)?;
+            identities::insert(tx, *mark, target)?;
         }
         Ok(())
     }
@@ -248,8 +255,8 @@ impl Who {
 struct Matcher<'a, 'tx> {
     tx: &'a Tx<'tx>,
     item: &'a ImportItem,
-    context: &'a Circumstances<'a>,
-    identity: &'a Identity,
+    context: &'a MatchContext<'a>,
+    identity: &'a RecordIdentity,
     marks: Marks,
     /// The records that share a key with the item, but have another identifier.
     namesakes: Vec<[u8; 16]>,
@@ -258,7 +265,7 @@ struct Matcher<'a, 'tx> {
 impl Matcher<'_, '_> {
     /// Tries the ways to find a record from the most reliable to the least. The first that has
     /// candidates decides.
-    fn run(mut self) -> StoreResult<Who> {
+    fn run(mut self) -> StoreResult<MatchedRecord> {
         if self.context.is_me {
             return self.match_own_card();
         }
@@ -274,10 +281,10 @@ impl Matcher<'_, '_> {
         if candidates.is_empty() {
             candidates = self.find_in_customer_list()?;
         }
-        candidates.retain(|tag| *tag != self.context.me_tag);
+        candidates.retain(|tag| *tag != self.context.own_card_tag);
 
         match self.choose_candidate(&candidates)? {
-            Some(matched) => Ok(Who {
+            Some(matched) => Ok(MatchedRecord {
                 is_known_by_identifier,
                 ..matched
             }),
@@ -285,14 +292,14 @@ impl Matcher<'_, '_> {
         }
     }
 
-    fn match_own_card(&self) -> StoreResult<Who> {
-        let tag = self.context.me_tag;
+    fn match_own_card(&self) -> StoreResult<MatchedRecord> {
+        let tag = self.context.own_card_tag;
         let mut is_known_by_identifier = false;
-        if let Some(identifier) = self.marks.given {
-            let targets = self.look_up(identifier.whole)?;
+        if let Some(identifier) = self.marks.identifier {
+            let targets = self.look_up(identifier.full_tag)?;
             is_known_by_identifier = targets.iter().any(|target| target.record == tag);
         }
-        Ok(Who {
+        Ok(MatchedRecord {
             is_known_by_identifier,
             ..self.load_match(tag)?
         })
@@ -300,25 +307,25 @@ impl Matcher<'_, '_> {
 
     /// The records that have the source's identifier for this item.
     fn find_by_identifier(&self) -> StoreResult<Vec<[u8; 16]>> {
-        let Some(identifier) = self.marks.given else {
+        let Some(identifier) = self.marks.identifier else {
             return Ok(Vec::new());
         };
 
-        let scoped = self.look_up(self.marks.kept[0])?;
+        let scoped = self.look_up(self.marks.stored[0])?;
         let mut candidates: Vec<_> = scoped.iter().map(|target| target.record).collect();
-        if !candidates.is_empty() || self.context.said.is_none() {
+        if !candidates.is_empty() || self.context.subject.is_none() {
             return Ok(candidates);
         }
 
         // Older programs stored identifiers without a scope, and so does an import that names
         // nobody.
-        for Known { record: tag, .. } in self.look_up(identifier.whole)? {
+        for IndexedRecord { record: tag, .. } in self.look_up(identifier.full_tag)? {
             let matched = self.load_match(tag)?;
             let is_same = match &matched.row {
-                None => is_no_news(self.tx, tag, self.item)?,
-                Some(row) => match self.context.whose(self.tx, &matched.record)? {
-                    Whose::Nobody => reveals_nothing(self.tx, row, self.item)?,
-                    subject => Some(subject) == self.context.said,
+                None => was_all_imported(self.tx, tag, self.item)?,
+                Some(row) => match self.context.subject_of(self.tx, &matched.record)? {
+                    RecordSubject::Nobody => reveals_nothing(self.tx, row, self.item)?,
+                    subject => Some(subject) == self.context.subject,
                 },
             };
             if is_same {
@@ -330,16 +337,16 @@ impl Matcher<'_, '_> {
 
     /// The free records that have the item's exact key, if it has one.
     fn find_by_exact_key(&self) -> StoreResult<Vec<[u8; 16]>> {
-        let mut keys = self.identity.likely.iter();
-        let Some(exact) = keys.find(|text| text.starts_with(Identity::EXACT)) else {
+        let mut keys = self.identity.natural_keys.iter();
+        let Some(exact) = keys.find(|text| text.starts_with(RecordIdentity::EXACT_PREFIX)) else {
             return Ok(Vec::new());
         };
 
         // A corrected reading may change day, amount and text at once, so no field is compared
         // here.
-        let scope = within(self.context.said);
+        let scope = identity_scope(self.context.subject);
         let mark = self.tx.identity_tag(&self.item.record.kind, &scope, exact);
-        Ok(identities::of(self.tx, mark)?
+        Ok(identities::lookup(self.tx, mark)?
             .iter()
             .map(|target| target.record)
             .filter(|tag| !(self.context.is_taken)(*tag))
@@ -350,9 +357,9 @@ impl Matcher<'_, '_> {
     /// the namesakes among them, and leaves them out.
     fn find_by_shared_keys(&mut self) -> StoreResult<Vec<[u8; 16]>> {
         // The identifier's mark comes first, and is no natural key.
-        let first_key = usize::from(self.marks.given.is_some());
+        let first_key = usize::from(self.marks.identifier.is_some());
         let mut key_counts: Vec<([u8; 16], usize)> = Vec::new();
-        for mark in self.marks.kept[first_key..]
+        for mark in self.marks.stored[first_key..]
             .iter()
             .chain(&self.marks.former)
         {
@@ -360,7 +367,7 @@ impl Matcher<'_, '_> {
                 if (self.context.is_taken)(target.record) {
                     continue;
                 }
-                if differ(target.given, self.marks.given) {
+                if are_conflicting(target.source_id, self.marks.identifier) {
                     self.namesakes.push(target.record);
                     continue;
                 }
@@ -382,18 +389,18 @@ impl Matcher<'_, '_> {
     /// not paired yet.
     fn find_in_customer_list(&self) -> StoreResult<Vec<[u8; 16]>> {
         let mut candidates = Vec::new();
-        if self.context.said.is_none() || number_of(self.item).is_none() {
+        if self.context.subject.is_none() || customer_number(self.item).is_none() {
             return Ok(candidates);
         }
 
-        for text in &self.identity.likely {
+        for text in &self.identity.natural_keys {
             let unscoped = self.tx.identity_tag(&self.item.record.kind, b"", text);
-            for Known { record: tag, .. } in self.look_up(unscoped)? {
+            for IndexedRecord { record: tag, .. } in self.look_up(unscoped)? {
                 let matched = self.load_match(tag)?;
                 let is_same = match &matched.row {
                     None => true,
                     Some(row) => {
-                        !self.context.is_anothers(self.tx, &matched.record)?
+                        !self.context.is_about_other(self.tx, &matched.record)?
                             && may_be_assigned(self.tx, row, self.item)?
                     }
                 };
@@ -407,7 +414,7 @@ impl Matcher<'_, '_> {
 
     /// The first candidate that exists, or else the first that was removed and gets nothing new
     /// from the item.
-    fn choose_candidate(&self, candidates: &[[u8; 16]]) -> StoreResult<Option<Who>> {
+    fn choose_candidate(&self, candidates: &[[u8; 16]]) -> StoreResult<Option<MatchedRecord>> {
         for &tag in candidates {
             let matched = self.load_match(tag)?;
             if matched.row.is_some() {
@@ -416,8 +423,8 @@ impl Matcher<'_, '_> {
         }
 
         for &tag in candidates {
-            if is_no_news(self.tx, tag, self.item)? {
-                return Ok(Some(Who {
+            if was_all_imported(self.tx, tag, self.item)? {
+                return Ok(Some(MatchedRecord {
                     stays_removed: true,
                     ..self.load_match(tag)?
                 }));
@@ -428,32 +435,34 @@ impl Matcher<'_, '_> {
 
     /// Tries the proposed path and then its numbered variants, until one is free or holds a record
     /// that could be the item's.
-    fn match_by_path(&self) -> StoreResult<Who> {
+    fn match_by_path(&self) -> StoreResult<MatchedRecord> {
         let Self {
             tx, item, context, ..
         } = *self;
-        let is_known_by_path = self.identity.given.is_none() && self.identity.likely.is_empty();
+        let is_known_by_path =
+            self.identity.source_id.is_none() && self.identity.natural_keys.is_empty();
         for number in 1.. {
-            let path = numbered(tx, &item.record, number)?;
+            let path = numbered_path(tx, &item.record, number)?;
             let tag = tx.record_tag(&path);
-            if path == *context.me || (!is_known_by_path && (context.is_taken)(tag)) {
+            if path == *context.own_card || (!is_known_by_path && (context.is_taken)(tag)) {
                 continue;
             }
 
             let mut matched = self.load_match(tag)?;
             matched.record = path;
             let Some(row) = &matched.row else {
-                matched.stays_removed = context.some_were_removed && is_no_news(tx, tag, item)?;
+                matched.stays_removed =
+                    context.some_were_removed && was_all_imported(tx, tag, item)?;
                 return Ok(matched);
             };
             if is_known_by_path {
                 return Ok(matched);
             }
 
-            let is_ruled_out = is_another(tx, tag, item)?
-                || context.is_anothers(tx, &matched.record)?
+            let is_ruled_out = is_other_payment(tx, tag, item)?
+                || context.is_about_other(tx, &matched.record)?
                 || self.namesakes.contains(&tag);
-            if !is_ruled_out && could_be(tx, row, item)? {
+            if !is_ruled_out && could_be_same(tx, row, item)? {
                 return Ok(matched);
             }
         }
@@ -461,10 +470,10 @@ impl Matcher<'_, '_> {
     }
 
     /// The records that a mark leads to, without other payments that reuse the item's identifier.
-    fn look_up(&self, mark: [u8; 16]) -> StoreResult<Vec<Known>> {
+    fn look_up(&self, mark: [u8; 16]) -> StoreResult<Vec<IndexedRecord>> {
         let mut targets = Vec::new();
-        for target in identities::of(self.tx, mark)? {
-            if !is_another(self.tx, target.record, self.item)? {
+        for target in identities::lookup(self.tx, mark)? {
+            if !is_other_payment(self.tx, target.record, self.item)? {
                 targets.push(target);
             }
         }
@@ -472,28 +481,28 @@ impl Matcher<'_, '_> {
     }
 
     /// The match with the record of this tag. If that does not exist, it has the item's own path.
-    fn load_match(&self, tag: [u8; 16]) -> StoreResult<Who> {
+    fn load_match(&self, tag: [u8; 16]) -> StoreResult<MatchedRecord> {
         let kind = self.tx.kind_tag(&self.item.record.kind);
-        let row: Option<RecordRow> = self.tx.packed(&Key::record(kind, tag))?;
+        let row: Option<RecordRow> = self.tx.get_packed(&Key::record(kind, tag))?;
         let record = match &row {
             Some(row) => row.path(),
             None => self.item.record.clone(),
         };
 
-        Ok(Who {
+        Ok(MatchedRecord {
             record,
             tag,
             row,
             is_known_by_identifier: false,
             stays_removed: false,
-            given: self.marks.given,
-            marks: self.marks.kept.clone(),
+            identifier: self.marks.identifier,
+            marks: self.marks.stored.clone(),
         })
     }
 }
 
 /// The scheme of an identifier, such as `uid` for `uid:77aa`.
-fn sort_of(identifier: &str) -> &str {
+fn identifier_scheme(identifier: &str) -> &str {
     identifier
         .split_once(':')
         .map_or(identifier, |(scheme, _)| scheme)
@@ -501,27 +510,27 @@ fn sort_of(identifier: &str) -> &str {
 
 /// Whether two identifiers have the same scheme but different values, and so belong to different
 /// records.
-fn differ(one: Option<Given>, other: Option<Given>) -> bool {
+fn are_conflicting(one: Option<BlindedSourceId>, other: Option<BlindedSourceId>) -> bool {
     let (Some(one), Some(other)) = (one, other) else {
         return false;
     };
-    one.sort == other.sort && one.whole != other.whole
+    one.prefix_tag == other.prefix_tag && one.full_tag != other.full_tag
 }
 
 /// The scope of an item's identities, so that equal rows about two people stay two records.
-fn within(subject: Option<Whose>) -> Vec<u8> {
+fn identity_scope(subject: Option<RecordSubject>) -> Vec<u8> {
     match subject {
-        None | Some(Whose::Ours) => Vec::new(),
-        Some(Whose::Peer(peer)) => peer.as_bytes().to_vec(),
-        Some(Whose::Everybody) => EVERYBODY.into(),
-        Some(Whose::Nobody) => NOBODY.into(),
+        None | Some(RecordSubject::Ours) => Vec::new(),
+        Some(RecordSubject::Peer(peer)) => peer.as_bytes().to_vec(),
+        Some(RecordSubject::Everybody) => EVERYBODY.into(),
+        Some(RecordSubject::Nobody) => NOBODY.into(),
     }
 }
 
-fn number_of(item: &ImportItem) -> Option<&Value> {
+fn customer_number(item: &ImportItem) -> Option<&Value> {
     item.fields
         .iter()
-        .find(|(name, _)| name.as_str() == NUMBER)
+        .find(|(name, _)| name.as_str() == NUMBER_FIELD)
         .map(|(_, value)| value)
 }
 
@@ -532,8 +541,9 @@ pub(super) fn may_be_assigned(
     row: &RecordRow,
     item: &ImportItem,
 ) -> StoreResult<bool> {
-    let number = present_in(tx, row, &FieldName::known(NUMBER))?.map(|present| present.value);
-    let has_same_number = number.is_some() && number.as_ref() == number_of(item);
+    let number = current_value_in(tx, row, &FieldName::from_literal(NUMBER_FIELD))?
+        .map(|present| present.value);
+    let has_same_number = number.is_some() && number.as_ref() == customer_number(item);
     Ok(has_same_number || reveals_nothing(tx, row, item)?)
 }
 
@@ -542,7 +552,7 @@ pub(super) fn may_be_assigned(
 fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     let path = row.path();
     for field in &row.fields {
-        let value = load(tx, &path.field(field.name.clone()), field)?;
+        let value = load_value(tx, &path.field(field.name.clone()), field)?;
         let is_repeated = item
             .fields
             .iter()
@@ -555,7 +565,7 @@ fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResu
 }
 
 /// A key that is made of all of an item's fields and values.
-fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
+fn content_key(tx: &Tx<'_>, item: &ImportItem) -> String {
     let part = |(name, value): &(_, Value)| format!("{name} {:?}", tx.value_tag(value));
     let parts: Vec<String> = item.fields.iter().map(part).collect();
     parts.join(" ")
@@ -563,32 +573,32 @@ fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
 
 /// Whether all of these values had already been imported into a removed record. The field `revised`
 /// is ignored, since it is only a timestamp.
-fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> StoreResult<bool> {
+fn was_all_imported(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> StoreResult<bool> {
     let digests = ImportDigests::load(tx, record)?;
     let mut compared = item
         .fields
         .iter()
         .filter(|(name, _)| name.as_str() != "revised");
-    Ok(!digests.is_empty() && compared.all(|(_, value)| digests.holds(tx, value)))
+    Ok(!digests.is_empty() && compared.all(|(_, value)| digests.contains_value(tx, value)))
 }
 
 /// Whether the item matches a record without stored identities: one that was typed, or imported by
 /// an older program.
-fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
-    let Some(schema) = Schema::of(&row.kind).filter(|schema| !schema.key.is_empty()) else {
+fn could_be_same(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
+    let Some(schema) = Schema::for_kind(&row.kind).filter(|schema| !schema.key.is_empty()) else {
         // Ids of this kind come from the record's content, so an equal id is a match.
         return Ok(true);
     };
 
     let path = row.path();
-    let scheme = item.identity.given.as_deref().map(sort_of);
+    let scheme = item.identity.source_id.as_deref().map(identifier_scheme);
     let is_contact = row.kind.as_str() == "contact";
     let mut shares_value = false;
     for field in &row.fields {
-        let group = Place::of(&row.kind, &field.name);
+        let group = GroupId::of_field(&row.kind, &field.name);
         let is_identifier = scheme == Some(field.name.as_str());
         let is_distinguishing = if is_contact {
-            TELLING.contains(&group.thing()) && !field.name.as_str().contains('.')
+            DISTINGUISHING_FIELDS.contains(&group.name()) && !field.name.as_str().contains('.')
         } else {
             !schema.key.iter().flatten().any(|key| *key == field.name)
         };
@@ -596,7 +606,7 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool
             continue;
         }
 
-        let stored = load(tx, &path.field(field.name.clone()), field)?;
+        let stored = load_value(tx, &path.field(field.name.clone()), field)?;
         let has_other_value = item
             .fields
             .iter()
@@ -607,16 +617,16 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool
 
         if is_distinguishing {
             shares_value |= item.fields.iter().any(|(name, value)| {
-                Place::of(&row.kind, name).thing() == group.thing() && *value == stored
+                GroupId::of_field(&row.kind, name).name() == group.name() && *value == stored
             });
         }
     }
     Ok(shares_value)
 }
 
-/// The n-th candidate path for this name: `jean`, `jean-2`, and so on. After [`NUMBERS_MAX`] the
-/// suffix is a hash.
-fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<RecordPath> {
+/// The n-th candidate path for this name: `jean`, `jean-2`, and so on. After
+/// [`NUMBERED_SUFFIXES_MAX`] the suffix is a hash.
+fn numbered_path(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<RecordPath> {
     let kind = proposed.kind.clone();
     if number == 1 {
         return Ok(proposed.clone());
@@ -633,13 +643,13 @@ fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<Re
             kind: kind.clone(),
             id,
         };
-        if row_of(tx, &unnumbered)?.is_some() {
+        if find_row(tx, &unnumbered)?.is_some() {
             base = name;
         }
     }
 
     let hash = || hex(&tx.identity_tag(&kind, &number.to_be_bytes(), proposed_id)[..6]);
-    let text = if number <= NUMBERS_MAX {
+    let text = if number <= NUMBERED_SUFFIXES_MAX {
         format!("{base}-{number}")
     } else {
         format!("{base}-{}", hash())

@@ -7,35 +7,39 @@
 
 use crate::{
     model::value::{Moment, Value},
-    record::{RecordRow, SOURCE_TYPED, load},
+    record::{RecordRow, SOURCE_TYPED, load_value},
     step::{command::ImportItem, store::StoreResult, table::Key, tx::Tx},
 };
 
 /// The most days from pending to booked. This covers a long weekend, and is less than the interval
 /// of a weekly payment.
-const BOOKED_WITHIN: u64 = 6;
+const BOOKED_WITHIN_DAYS: u64 = 6;
 /// An identifier below this number is assumed to be a position in its download.
 const COUNTER_MAX: u32 = 10_000;
 /// The fields that say who was paid, best first.
-const TEXTS: [&str; 2] = ["counterparty", "description"];
+const PAYEE_FIELDS: [&str; 2] = ["counterparty", "description"];
 const PAYMENT: &str = "transaction";
 const DAY_MICROS: u64 = 86_400_000_000;
 
 /// Whether the item is a different payment from the stored one. Values that the person typed are
 /// ignored.
-pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> StoreResult<bool> {
+pub(super) fn is_other_payment(
+    tx: &Tx<'_>,
+    record: [u8; 16],
+    item: &ImportItem,
+) -> StoreResult<bool> {
     let kind = &item.record.kind;
     if kind.as_str() != PAYMENT {
         return Ok(false);
     }
-    match tx.packed::<RecordRow>(&Key::record(tx.kind_tag(kind), record))? {
-        Some(row) => is_another_than(tx, &row, item),
+    match tx.get_packed::<RecordRow>(&Key::record(tx.kind_tag(kind), record))? {
+        Some(row) => is_other_payment_than(tx, &row, item),
         None => Ok(false),
     }
 }
 
-/// Like [`is_another`], for a row that was read already.
-pub(super) fn is_another_than(
+/// Like [`is_other_payment`], for a row that was read already.
+pub(super) fn is_other_payment_than(
     tx: &Tx<'_>,
     row: &RecordRow,
     item: &ImportItem,
@@ -48,7 +52,7 @@ pub(super) fn is_another_than(
     let days = dates
         .and_then(|(stored, imported)| days_apart(&stored, &imported))
         .unwrap_or(0);
-    if days > BOOKED_WITHIN {
+    if days > BOOKED_WITHIN_DAYS {
         return Ok(true);
     }
 
@@ -59,11 +63,13 @@ pub(super) fn is_another_than(
     }
 
     let (stored, imported) = load_payees(tx, row, item)?;
-    let is_other_payee = !is_within(&stored, &imported) && !is_within(&imported, &stored);
+    let is_other_payee =
+        !is_abbreviation_of(&stored, &imported) && !is_abbreviation_of(&imported, &stored);
 
     // The first payment of the next download may have the same amount, at the same shop or at
     // another.
-    let may_be_next_download = days > 0 && item.identity.given.as_deref().is_some_and(is_counter);
+    let may_be_next_download =
+        days > 0 && item.identity.source_id.as_deref().is_some_and(is_counter);
     let is_either_pending = is_pending(&stored) || is_pending(&imported);
     let looks_like_next = stored == imported || (is_other_payee && !is_either_pending);
     Ok((may_be_next_download && looks_like_next) || (amounts_differ && is_other_payee))
@@ -86,14 +92,14 @@ fn load_both(
         return Ok(None);
     };
 
-    let stored = load(tx, &row.path().field(stored.name.clone()), stored)?;
+    let stored = load_value(tx, &row.path().field(stored.name.clone()), stored)?;
     Ok(Some((stored, imported.clone())))
 }
 
 /// Who was paid according to the stored and to the imported payment, in lower case. Both are empty
 /// if the two share no such field.
 fn load_payees(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<(String, String)> {
-    for name in TEXTS {
+    for name in PAYEE_FIELDS {
         if let Some((stored, imported)) = load_both(tx, row, item, name)? {
             return Ok((
                 stored.to_string().to_lowercase(),
@@ -129,7 +135,7 @@ fn is_pending(text: &str) -> bool {
 
 /// Whether each word of the short text is in the full one, as `sq *lark` is in
 /// `lark bakery portland`.
-fn is_within(short: &str, full: &str) -> bool {
+fn is_abbreviation_of(short: &str, full: &str) -> bool {
     let words = short.split(|letter: char| !letter.is_alphabetic());
     let mut significant = words
         .filter(|word| word.chars().count() > 2 && *word != "pending")

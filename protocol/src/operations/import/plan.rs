@@ -5,8 +5,8 @@
 //! through them in the store's order:
 //!
 //! 1. It checks which of the proposed records exist.
-//! 2. It looks up all marks. An item is [`Settled`] if matching could only give it the record that
-//!    it proposes.
+//! 2. It looks up all marks. An item is [`PlannedRecord`] if matching could only give it the record
+//!    that it proposes.
 //! 3. It stores the marks that settled items lack. A mark without its record counts as unknown, so
 //!    an import that is interrupted from here on is simply repeated.
 //!
@@ -17,7 +17,7 @@
 #[cfg(test)]
 mod tests;
 
-use super::{matching::Marks, own_card, read_subject};
+use super::{matching::Marks, own_card_path, read_subject};
 use crate::{
     model::{
         limits::{IMPORT_LOOKUPS_MAX, IMPORT_STEPS_MIN, STEP_WRITES_MAX},
@@ -26,24 +26,24 @@ use crate::{
     },
     record::{
         self,
-        identities::{self, Given, Known},
+        identities::{self, BlindedSourceId, IndexedRecord},
     },
     step::{
-        command::{ImportItem, Settled},
+        command::{ImportItem, PlannedRecord},
         store::StoreResult,
         task::Task,
         tx::{StepResult, Tx},
     },
 };
 
-/// The plan of one file. It is filled by [`Tagging`], [sorted](Self::sorted), and run until it [is
+/// The plan of one file. It is filled by [`TagItems`], [sorted](Self::sorted), and run until it [is
 /// ready](Self::is_ready).
 #[derive(Debug, Default)]
 pub struct Plan {
     dry_run: bool,
     /// In the order of the file.
     items: Vec<Item>,
-    givens: Vec<Given>,
+    identifiers: Vec<BlindedSourceId>,
     marks: Vec<Mark>,
     /// The indexes of the items, in the order of the store.
     order: Vec<u32>,
@@ -63,13 +63,13 @@ enum Stage {
 
 #[derive(Debug)]
 struct Item {
-    record: Settled,
+    record: PlannedRecord,
     /// The index of its identifier in the plan's list of them.
-    given: Option<u32>,
+    identifier: Option<u32>,
     /// Its record exists, or once did.
     is_used: bool,
     /// It has to be matched in the usual way.
-    is_open: bool,
+    needs_matching: bool,
 }
 
 #[derive(Debug)]
@@ -77,7 +77,7 @@ struct Mark {
     tag: [u8; 16],
     item: u32,
     /// Whether importing its item stores it. The other marks are only looked up.
-    is_kept: bool,
+    is_to_be_stored: bool,
     /// Whether the store has it already, and it leads to the item's record.
     is_stored: bool,
 }
@@ -85,14 +85,14 @@ struct Mark {
 /// Adds the next items of the file to a plan. Their fields are needed only if they are about
 /// somebody.
 #[derive(Debug)]
-pub struct Tagging(pub Plan, pub Vec<ImportItem>);
+pub struct TagItems(pub Plan, pub Vec<ImportItem>);
 
-impl Task for Tagging {
+impl Task for TagItems {
     type Output = Plan;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Plan> {
         let Self(mut plan, items) = self;
-        let own_card = own_card();
+        let own_card = own_card_path();
         let mut previous: Option<(&Kind, [u8; 8])> = None;
         for item in &items {
             // Neighbouring items are usually of one kind, whose tag is then computed once.
@@ -120,16 +120,16 @@ impl Plan {
     /// Brings the tags into the store's order, and finds the items that compete for a record or a
     /// mark. It takes too long for a step, so the caller runs it outside the engine.
     #[must_use]
-    pub fn sorted(mut self) -> Self {
+    pub fn sort(mut self) -> Self {
         let Self {
             items,
             marks,
             order,
             ..
         } = &mut self;
-        order.extend(0..number(items.len()));
+        order.extend(0..compact_index(items.len()));
         order.sort_unstable_by_key(|index| {
-            let Settled { kind, tag } = items[*index as usize].record;
+            let PlannedRecord { kind, tag } = items[*index as usize].record;
             (u64::from_be_bytes(kind), u128::from_be_bytes(tag), *index)
         });
 
@@ -137,8 +137,8 @@ impl Plan {
             let one = pair[0] as usize;
             let other = pair[1] as usize;
             if items[one].record == items[other].record {
-                items[one].is_open = true;
-                items[other].is_open = true;
+                items[one].needs_matching = true;
+                items[other].needs_matching = true;
             }
         }
 
@@ -146,9 +146,9 @@ impl Plan {
         for same_tag in marks.chunk_by(|one, other| one.tag == other.tag) {
             // One item would find what another stores.
             let is_shared = same_tag.iter().any(|mark| mark.item != same_tag[0].item);
-            if is_shared && same_tag.iter().any(|mark| mark.is_kept) {
+            if is_shared && same_tag.iter().any(|mark| mark.is_to_be_stored) {
                 for mark in same_tag {
-                    items[mark.item as usize].is_open = true;
+                    items[mark.item as usize].needs_matching = true;
                 }
             }
         }
@@ -164,7 +164,7 @@ impl Plan {
     /// The indexes of the items in the order in which they are to be imported, each with what is
     /// settled about it.
     #[must_use]
-    pub fn into_order(self) -> Vec<(u32, Option<Settled>)> {
+    pub fn into_order(self) -> Vec<(u32, Option<PlannedRecord>)> {
         let Self {
             items,
             marks,
@@ -177,12 +177,12 @@ impl Plan {
         let mut ordered = Vec::with_capacity(order.len());
         for &index in &order {
             let item = &items[index as usize];
-            if !item.is_open {
+            if !item.needs_matching {
                 ordered.push((index, Some(item.record)));
             }
         }
         for &index in &order {
-            if items[index as usize].is_open {
+            if items[index as usize].needs_matching {
                 ordered.push((index, None));
             }
         }
@@ -198,74 +198,75 @@ impl Plan {
         own_card: &RecordPath,
     ) -> StepResult<()> {
         let subject = read_subject(tx, item)?;
-        let marks = Marks::of(tx, &item.record.kind, &item.identity, subject);
-        let index = number(self.items.len());
-        for &tag in &marks.kept {
+        let marks = Marks::new(tx, &item.record.kind, &item.identity, subject);
+        let index = compact_index(self.items.len());
+        for &tag in &marks.stored {
             self.marks.push(Mark {
                 tag,
                 item: index,
-                is_kept: true,
+                is_to_be_stored: true,
                 is_stored: false,
             });
         }
-        for tag in marks.only_looked_up(tx, item, subject) {
+        for tag in marks.lookup_only(tx, item, subject) {
             self.marks.push(Mark {
                 tag,
                 item: index,
-                is_kept: false,
+                is_to_be_stored: false,
                 is_stored: false,
             });
         }
 
         let mut identifier_index = None;
-        if let Some(identifier) = marks.given {
-            identifier_index = Some(number(self.givens.len()));
-            self.givens.push(identifier);
+        if let Some(identifier) = marks.identifier {
+            identifier_index = Some(compact_index(self.identifiers.len()));
+            self.identifiers.push(identifier);
         }
 
         // An item with only former keys is not known by its path, and leaves no mark by which it
         // would be.
-        let has_no_mark = marks.kept.is_empty() && !item.identity.likely.is_empty();
+        let has_no_mark = marks.stored.is_empty() && !item.identity.natural_keys.is_empty();
         // A path that is made of a name may go to a namesake before the record is written, and a
         // stored mark would then lead to that other person.
-        let is_named = Schema::of(&item.record.kind).is_some_and(|schema| !schema.key.is_empty());
+        let is_named =
+            Schema::for_kind(&item.record.kind).is_some_and(|schema| !schema.key.is_empty());
         self.items.push(Item {
-            record: Settled {
+            record: PlannedRecord {
                 kind: kind_tag,
                 tag: tx.record_tag(&item.record),
             },
-            given: identifier_index,
+            identifier: identifier_index,
             is_used: false,
-            is_open: item.record == *own_card || has_no_mark || is_named,
+            needs_matching: item.record == *own_card || has_no_mark || is_named,
         });
         Ok(())
     }
 
     /// Notes whether the proposed record of the item at this position of the order exists, or once
     /// did.
-    fn find_record(&mut self, tx: &Tx<'_>, position: usize) -> StoreResult<()> {
+    fn look_up_record(&mut self, tx: &Tx<'_>, position: usize) -> StoreResult<()> {
         let item = &mut self.items[self.order[position] as usize];
-        item.is_used = !record::is_unused(tx, item.record.kind, item.record.tag)?;
+        item.is_used = !record::is_tag_unused(tx, item.record.kind, item.record.tag)?;
         Ok(())
     }
 
     /// Looks up one mark. If it could lead its item to any record but the proposed one, the item
     /// needs matching.
-    fn find_mark(&mut self, tx: &Tx<'_>, position: usize) -> StoreResult<()> {
-        let proposed = self.known(position);
+    fn look_up_mark(&mut self, tx: &Tx<'_>, position: usize) -> StoreResult<()> {
+        let proposed = self.proposed_target(position);
         let mark = &mut self.marks[position];
         let item = &mut self.items[mark.item as usize];
-        match identities::of(tx, mark.tag)?[..] {
+        match identities::lookup(tx, mark.tag)?[..] {
             // If the record exists but this mark does not lead to it, only its fields can show
             // whether it is the item's.
-            [] => item.is_open |= mark.is_kept && item.is_used,
+            [] => item.needs_matching |= mark.is_to_be_stored && item.is_used,
             [stored]
                 if stored.record == proposed.record
-                    && (proposed.given.is_none() || stored == proposed) =>
+                    && (proposed.source_id.is_none() || stored == proposed) =>
             {
                 mark.is_stored = true
             }
-            _ => item.is_open = true,
+            _ => item.needs_matching = true,
         }
         Ok(())
     }
@@ -273,18 +274,21 @@ impl Plan {
     /// Stores one mark of a settled item, unless the store has it already.
     fn store_mark(&self, tx: &mut Tx<'_>, position: usize) -> StoreResult<()> {
         let mark = &self.marks[position];
-        if !mark.is_kept || mark.is_stored || self.items[mark.item as usize].is_open {
+        if !mark.is_to_be_stored || mark.is_stored || self.items[mark.item as usize].needs_matching
+        {
             return Ok(());
         }
-        identities::note(tx, mark.tag, self.known(position))
+        identities::insert(tx, mark.tag, self.proposed_target(position))
     }
 
     /// What a mark leads to once its item is imported as it proposes.
-    fn known(&self, position: usize) -> Known {
+    fn proposed_target(&self, position: usize) -> IndexedRecord {
         let item = &self.items[self.marks[position].item as usize];
-        Known {
+        IndexedRecord {
             record: item.record.tag,
-            given: item.given.map(|index| self.givens[index as usize]),
+            source_id: item
+                .identifier
+                .map(|index| self.identifiers[index as usize]),
         }
     }
 }
@@ -310,8 +314,8 @@ impl Task for Plan {
         let end = total.min(self.next + step_size);
         for position in self.next..end {
             match self.stage {
-                Stage::FindingRecords => self.find_record(tx, position)?,
-                Stage::FindingMarks => self.find_mark(tx, position)?,
+                Stage::FindingRecords => self.look_up_record(tx, position)?,
+                Stage::FindingMarks => self.look_up_mark(tx, position)?,
                 Stage::StoringMarks | Stage::Ready => self.store_mark(tx, position)?,
             }
         }
@@ -326,6 +330,6 @@ impl Task for Plan {
     }
 }
 
-fn number(index: usize) -> u32 {
+fn compact_index(index: usize) -> u32 {
     u32::try_from(index).expect("a file has at most a million records")
 }

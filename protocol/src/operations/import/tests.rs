@@ -10,15 +10,15 @@ use crate::{
         refusal::Refusal,
         value::Value,
     },
-    operations::{import::Imports, view},
+    operations::{import::ListImports, view},
     peer::relationship::Side,
     record,
     sharing::gift::acceptance::Decide,
     step::{
         command::{
-            self, Command, Consent, HeldBackView, Identity, ImportCounts, ImportItem, ImportPage,
-            ImportedView, Input, Lending, Mode, NodeKind, Page, PeerState, SetItem, Ticket,
-            UndoneView,
+            self, Command, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage,
+            ImportedView, Input, Lending, Mode, NodeKind, Page, PeerState, RecordIdentity, SetItem,
+            Ticket, UndoneView,
         },
         event::Event,
         tx::RecordChange,
@@ -43,9 +43,9 @@ fn card(uid: &str, name: &str, phones: &[&str]) -> ImportItem {
 
     let id = name.to_lowercase().replace(' ', "-");
     let mut item = ImportItem::new(format!("contact/{id}").parse().unwrap(), fields);
-    item.identity = Identity {
-        given: (!uid.is_empty()).then(|| format!("uid:{uid}")),
-        likely: phones
+    item.identity = RecordIdentity {
+        source_id: (!uid.is_empty()).then(|| format!("uid:{uid}")),
+        natural_keys: phones
             .iter()
             .map(|phone| format!("{name} {phone}"))
             .collect(),
@@ -130,8 +130,8 @@ fn sets(ours: &mut Ours, path: &str, text: &str) {
     let input = Input::Typed(Value::text(text));
     let item = SetItem {
         path: path.parse().unwrap(),
-        explicit: None,
-        schema: None,
+        explicit_type: None,
+        schema_type: None,
         input,
     };
     ours.does(command::Set {
@@ -190,7 +190,12 @@ fn records(ours: &mut Ours) -> Vec<String> {
         panic!("a listing")
     };
 
-    let counted = ours.sees(|tx| (record::counts(tx).unwrap(), record::recount(tx).unwrap()));
+    let counted = ours.sees(|tx| {
+        (
+            record::load_counts(tx).unwrap(),
+            record::recount(tx).unwrap(),
+        )
+    });
     assert_eq!(counted.0, counted.1);
     let mut ids: Vec<_> = list.items.into_iter().map(|record| record.id).collect();
     ids.sort();
@@ -214,8 +219,8 @@ fn held(view: &[HeldBackView]) -> Vec<(String, &str, String, String)> {
             (
                 one.path.to_string(),
                 one.peer.as_str(),
-                text(&one.now),
-                text(&one.then),
+                text(&one.current),
+                text(&one.proposed),
             )
         })
         .collect()
@@ -638,7 +643,7 @@ fn a_trial_says_what_would_happen_and_writes_nothing() {
     let view = takes(&mut ours, page());
     did(&view, 1, 0, 1);
     assert_eq!(
-        (view.held_back.len(), view.brought[0].name.as_deref()),
+        (view.held_back.len(), view.listed_records[0].name.as_deref()),
         (1, Some("Bo"))
     );
     did(&takes(&mut ours, page()), 1, 0, 1);
@@ -656,7 +661,7 @@ fn an_import_is_undone_but_for_what_was_changed_since() {
             card("c", "Cleo", &["6"]),
         ]
     };
-    let import = imports(&mut ours, newer()).so_far.import.unwrap();
+    let import = imports(&mut ours, newer()).progress.import.unwrap();
     sets(&mut ours, "contact/cleo/note", "met in May");
     lends(&mut ours, "contact/bo/phone", Mode::Follow);
 
@@ -689,7 +694,7 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
     for phone in ["111", "112", "113"] {
         ids.push(
             imports(&mut ours, vec![card("a", "Ana", &[phone])])
-                .so_far
+                .progress
                 .import
                 .unwrap(),
         );
@@ -700,7 +705,7 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
     let mut after = None;
     loop {
         let page = Page { limit: 2, after };
-        let Some(page) = ours.does(Imports { page }).unwrap() else {
+        let Some(page) = ours.does(ListImports { page }).unwrap() else {
             panic!("a listing")
         };
         listed.extend(page.items);
@@ -744,7 +749,7 @@ fn rows_about_two_customers_are_never_exchanged() {
             format!("transaction/{id}").parse().unwrap(),
             vec![field("amount", "9.99")],
         );
-        item.identity.likely = vec!["2026-01-01 9.99 1".to_owned()];
+        item.identity.natural_keys = vec!["2026-01-01 9.99 1".to_owned()];
         item.about = Some(about.to_owned());
         item
     };
@@ -760,7 +765,7 @@ fn rows_about_two_customers_are_never_exchanged() {
     };
 
     let named = |view: ImportedView| {
-        view.brought
+        view.listed_records
             .into_iter()
             .map(|one| one.record.to_string())
             .collect::<Vec<_>>()
@@ -842,7 +847,7 @@ fn a_path_is_who_a_record_is_where_nothing_else_says_so() {
 fn changed(ours: &mut Ours, command: impl Command) -> Vec<RecordChange> {
     ours.takes(Event::Command {
         ticket: Ticket(0),
-        command: command.erase(),
+        command: command.into_any(),
     })
     .changed
 }
@@ -866,7 +871,7 @@ fn a_step_names_the_records_that_it_changes_whoever_writes_them() {
     );
 
     let import = imports(&mut ours, vec![card("Bob", "Bob", &[])])
-        .so_far
+        .progress
         .import
         .unwrap()
         .long();

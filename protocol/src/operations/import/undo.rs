@@ -19,17 +19,17 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::about,
+    peer::subject,
     record::{
         FieldRow, RecordRow, VersionRow,
         import_digests::ImportDigests,
-        load,
-        writing::{Tombstones, Writing, add, take_out},
+        load_value,
+        writing::{RecordEditor, Tombstones, add_to_counts, remove_without_digests},
     },
     step::{
         command::{
-            Consent, Gone, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page,
-            UndoneView, Written,
+            Consent, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page,
+            RecordRemoval, UndoneView, WrittenField,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -47,27 +47,27 @@ pub(super) struct ImportRow {
     changed: u64,
     /// How many page rows it has left.
     pages: u32,
-    undone: Option<Timestamp>,
+    undone_at: Option<Timestamp>,
 }
 
 impl Coded for ImportRow {}
 
 /// The writes of one page. Their time and source identify them later.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct PageRow {
+struct UndoPage {
     at: Timestamp,
     source: String,
-    wrote: Vec<Wrote>,
+    changes: Vec<RecordUndo>,
 }
 
-impl Coded for PageRow {}
+impl Coded for UndoPage {}
 
 /// A record that an import made or changed, by its blinded names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Wrote {
+pub(super) struct RecordUndo {
     pub(super) kind: [u8; 8],
     pub(super) record: [u8; 16],
-    pub(super) made: bool,
+    pub(super) is_created: bool,
     /// The changed fields. Empty if the import created the record.
     pub(super) fields: Vec<FieldChange>,
 }
@@ -77,20 +77,20 @@ pub(super) struct Wrote {
 pub(super) struct FieldChange {
     pub(super) field: [u8; 8],
     /// The version that it superseded, if there was one.
-    pub(super) before: Option<u64>,
+    pub(super) previous_version: Option<u64>,
     /// The digest that an earlier import left for this field.
-    pub(super) brought: Option<[u8; 8]>,
+    pub(super) previous_digest: Option<[u8; 8]>,
     /// Whether the import removed the field.
-    pub(super) gone: bool,
+    pub(super) is_removed: bool,
 }
 
 impl FieldChange {
-    pub(super) fn gone(tx: &Tx<'_>, name: &FieldName, version: u64) -> Self {
+    pub(super) fn removal(tx: &Tx<'_>, name: &FieldName, version: u64) -> Self {
         Self {
             field: tx.field_tag(name),
-            before: Some(version),
-            brought: None,
-            gone: true,
+            previous_version: Some(version),
+            previous_digest: None,
+            is_removed: true,
         }
     }
 }
@@ -98,12 +98,12 @@ impl FieldChange {
 impl ImportRow {
     /// Adds one step's counts to an import's summary, and stores its changes in pages that one step
     /// can undo.
-    pub(super) fn add(
+    pub(super) fn record_step(
         tx: &mut Tx<'_>,
         id: ImportId,
         source: String,
         counts: &ImportCounts,
-        changes: &[Wrote],
+        changes: &[RecordUndo],
     ) -> StoreResult<()> {
         let at = tx.wall();
         let stored: Option<Self> = tx.get(&Key::import(id))?;
@@ -113,9 +113,9 @@ impl ImportRow {
             new: 0,
             changed: 0,
             pages: 0,
-            undone: None,
+            undone_at: None,
         });
-        row.undone = None;
+        row.undone_at = None;
         row.new += counts.new;
         row.changed += counts.changed;
         if !row.sources.contains(&source) && row.sources.len() < IMPORT_SOURCES_MAX {
@@ -123,10 +123,10 @@ impl ImportRow {
         }
 
         for chunk in changes.chunks(UNDONE_PER_STEP_MAX) {
-            let page = PageRow {
+            let page = UndoPage {
                 at,
                 source: source.clone(),
-                wrote: chunk.to_vec(),
+                changes: chunk.to_vec(),
             };
             tx.put(&Key::import_page(id, row.pages), &page);
             row.pages += 1;
@@ -136,13 +136,13 @@ impl ImportRow {
         Ok(())
     }
 
-    fn view(self, import: ImportId) -> ImportView {
+    fn into_view(self, import: ImportId) -> ImportView {
         let Self {
             at,
             sources,
             new,
             changed,
-            undone,
+            undone_at: undone,
             ..
         } = self;
         ImportView {
@@ -158,19 +158,19 @@ impl ImportRow {
 
 /// Lists what each import brought, newest first. An unknown cursor is refused.
 #[derive(Debug)]
-pub struct Imports {
+pub struct ListImports {
     /// The page to list. Its cursor is an import's full id.
     pub page: Page,
 }
 
-impl Task for Imports {
+impl Task for ListImports {
     type Output = Listing<ImportView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let rows = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
         let mut items: Vec<ImportView> = rows
             .into_iter()
-            .map(|(key, row)| row.view(key.import_id()))
+            .map(|(key, row)| row.into_view(key.import_id()))
             .collect();
         items.sort_by_key(|import| std::cmp::Reverse((import.at, import.import)));
         if let Some(after) = &self.page.after {
@@ -183,16 +183,16 @@ impl Task for Imports {
 
         Ok(self
             .page
-            .cut(items.into_iter(), |import| import.import.long()))
+            .collect(items.into_iter(), |import| import.import.long()))
     }
 }
 
 /// Finds the one import whose id has this prefix.
-fn named(tx: &Tx<'_>, prefix: &str) -> StepResult<(ImportId, ImportRow)> {
+fn find_by_prefix(tx: &Tx<'_>, prefix: &str) -> StepResult<(ImportId, ImportRow)> {
     let unknown = || Refusal::NoSuchImport {
         id: prefix.to_owned(),
     };
-    let bytes = ImportId::beginning(prefix).ok_or_else(unknown)?;
+    let bytes = ImportId::parse_prefix(prefix).ok_or_else(unknown)?;
 
     let mut matches = Vec::new();
     for (key, row) in tx.scan_all::<ImportRow>(&Key::imports(&bytes))? {
@@ -215,9 +215,9 @@ pub struct Undone {
     /// What the user is shown, with the cursor of the next page.
     pub view: UndoneView,
     /// The fields that got their former values back.
-    pub written: Vec<Written>,
+    pub written: Vec<WrittenField>,
     /// The records and fields that were removed.
-    pub gone: Vec<Gone>,
+    pub removed: Vec<RecordRemoval>,
 }
 
 /// Undoes one page of the import whose id has this prefix: the newest, or the next older than the
@@ -231,8 +231,8 @@ pub fn undo(
     consent: Consent,
     after: Option<u32>,
 ) -> StepResult<Undone> {
-    let (id, mut import) = named(tx, id_prefix)?;
-    if let Some(at) = import.undone {
+    let (id, mut import) = find_by_prefix(tx, id_prefix)?;
+    if let Some(at) = import.undone_at {
         return Err(Refusal::ImportIsUndone { id: id.long(), at }.into());
     }
 
@@ -240,7 +240,7 @@ pub fn undo(
     let start = after.map(|page| Key::import_page(id, page));
     // The second page only shows whether one follows.
     let mut pages = tx
-        .scan::<PageRow>(&all_pages, start.as_ref(), 2)?
+        .scan::<UndoPage>(&all_pages, start.as_ref(), 2)?
         .into_iter();
     let mut undoing = Undoing::new(tx, consent)?;
 
@@ -248,17 +248,17 @@ pub fn undo(
     if let Some((key, page)) = pages.next() {
         undoing.undo_page(tx, &key, page)?;
         if pages.next().is_some() {
-            next = Some(page_of(&key));
+            next = Some(page_number(&key));
         }
     }
 
     if next.is_none() && !tx.has_any(&all_pages)? {
-        import.undone = Some(tx.wall());
+        import.undone_at = Some(tx.wall());
         tx.put(&Key::import(id), &import);
     }
 
     let view = UndoneView {
-        import: import.view(id),
+        import: import.into_view(id),
         removed: undoing.removed,
         restored: undoing.restored,
         kept: undoing.kept,
@@ -269,12 +269,12 @@ pub fn undo(
     Ok(Undone {
         view,
         written: undoing.written,
-        gone: undoing.gone,
+        removed: undoing.gone,
     })
 }
 
 /// The number of a page. Its key holds the complement, so that the newest page sorts first.
-fn page_of(key: &Key) -> u32 {
+fn page_number(key: &Key) -> u32 {
     let bytes = key
         .as_bytes()
         .last_chunk::<4>()
@@ -282,7 +282,7 @@ fn page_of(key: &Key) -> u32 {
     u32::MAX - u32::from_be_bytes(*bytes)
 }
 
-impl PageRow {
+impl UndoPage {
     /// Whether a field is still as this page left it.
     fn is_last_writer_of(&self, field: &FieldRow) -> bool {
         field.at == self.at && field.source == self.source
@@ -301,8 +301,8 @@ struct Revert<'a> {
 /// The changes to a record that nothing has superseded since the import.
 fn find_reverts<'a>(
     tx: &Tx<'_>,
-    page: &PageRow,
-    entry: &'a Wrote,
+    page: &UndoPage,
+    entry: &'a RecordUndo,
     row: &'a RecordRow,
 ) -> StoreResult<Vec<Revert<'a>>> {
     let mut reverts = Vec::new();
@@ -312,18 +312,18 @@ fn find_reverts<'a>(
             .iter()
             .find(|field| tx.field_tag(&field.name) == change.field);
         let is_untouched = match current {
-            Some(field) => !change.gone && page.is_last_writer_of(field),
-            None => change.gone,
+            Some(field) => !change.is_removed && page.is_last_writer_of(field),
+            None => change.is_removed,
         };
 
-        let former = match change.before {
+        let former = match change.previous_version {
             Some(version) => {
                 tx.get::<VersionRow>(&Key::version(entry.record, change.field, version))?
             }
             None => None,
         };
         // If the person removed the field, its history is gone too.
-        let has_history = former.is_some() == change.before.is_some();
+        let has_history = former.is_some() == change.previous_version.is_some();
         if is_untouched && has_history {
             reverts.push(Revert {
                 change,
@@ -341,8 +341,8 @@ struct Undoing {
     consent: Consent,
     /// Only its list of held-back changes is used.
     held: ImportedView,
-    written: Vec<Written>,
-    gone: Vec<Gone>,
+    written: Vec<WrittenField>,
+    gone: Vec<RecordRemoval>,
     /// How many records were removed.
     removed: u64,
     /// How many records got former values back.
@@ -354,7 +354,7 @@ struct Undoing {
 impl Undoing {
     fn new(tx: &Tx<'_>, consent: Consent) -> StoreResult<Self> {
         Ok(Self {
-            holders: Holders::of(tx)?,
+            holders: Holders::new(tx)?,
             consent,
             held: ImportedView::default(),
             written: Vec::new(),
@@ -366,10 +366,10 @@ impl Undoing {
     }
 
     /// Undoes a page's changes, newest first. Those that wait for consent stay in its row.
-    fn undo_page(&mut self, tx: &mut Tx<'_>, key: &Key, mut page: PageRow) -> StepResult<()> {
+    fn undo_page(&mut self, tx: &mut Tx<'_>, key: &Key, mut page: UndoPage) -> StepResult<()> {
         let mut waiting = Vec::new();
-        for entry in std::mem::take(&mut page.wrote).into_iter().rev() {
-            if !self.take_back(tx, &page, &entry)? {
+        for entry in std::mem::take(&mut page.changes).into_iter().rev() {
+            if !self.undo_record(tx, &page, &entry)? {
                 waiting.insert(0, entry);
             }
         }
@@ -377,17 +377,22 @@ impl Undoing {
         if waiting.is_empty() {
             tx.delete(key);
         } else {
-            page.wrote = waiting;
+            page.changes = waiting;
             tx.put(key, &page);
         }
         Ok(())
     }
 
     /// Undoes the changes to one record. Returns `false` if that has to wait for consent.
-    fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, entry: &Wrote) -> StepResult<bool> {
-        match tx.packed::<RecordRow>(&Key::record(entry.kind, entry.record))? {
+    fn undo_record(
+        &mut self,
+        tx: &mut Tx<'_>,
+        page: &UndoPage,
+        entry: &RecordUndo,
+    ) -> StepResult<bool> {
+        match tx.get_packed::<RecordRow>(&Key::record(entry.kind, entry.record))? {
             None => Ok(true),
-            Some(row) if entry.made => self.undo_creation(tx, page, entry, &row),
+            Some(row) if entry.is_created => self.undo_creation(tx, page, entry, &row),
             Some(row) => self.undo_changes(tx, page, entry, &row),
         }
     }
@@ -397,8 +402,8 @@ impl Undoing {
     fn undo_creation(
         &mut self,
         tx: &mut Tx<'_>,
-        page: &PageRow,
-        entry: &Wrote,
+        page: &UndoPage,
+        entry: &RecordUndo,
         row: &RecordRow,
     ) -> StepResult<bool> {
         if !row.fields.iter().all(|field| page.is_last_writer_of(field)) {
@@ -408,13 +413,13 @@ impl Undoing {
 
         let record = row.path();
         let removals = row.fields.iter().map(|field| (field, None)).collect();
-        if self.has_to_wait(tx, &record, removals)? {
+        if self.hold_back_if_lent(tx, &record, removals)? {
             return Ok(false);
         }
 
         self.remove(tx, &record, None)?;
         let mut digests = ImportDigests::load(tx, entry.record)?;
-        digests.forget();
+        digests.clear();
         digests.save(tx);
         self.removed += 1;
         Ok(true)
@@ -425,8 +430,8 @@ impl Undoing {
     fn undo_changes(
         &mut self,
         tx: &mut Tx<'_>,
-        page: &PageRow,
-        entry: &Wrote,
+        page: &UndoPage,
+        entry: &RecordUndo,
         row: &RecordRow,
     ) -> StepResult<bool> {
         let reverts = find_reverts(tx, page, entry, row)?;
@@ -445,11 +450,12 @@ impl Undoing {
                 affected.push((field, former.as_ref()));
             }
         }
-        if self.has_to_wait(tx, &record, affected)? {
+        if self.hold_back_if_lent(tx, &record, affected)? {
             return Ok(false);
         }
 
-        let mut writing = Writing::of(tx, &record, Some(row.clone()), Tombstones::None)?;
+        let mut writing =
+            RecordEditor::from_row(tx, &record, Some(row.clone()), Tombstones::Absent)?;
         let mut digests = ImportDigests::load(tx, entry.record)?;
         let mut added_fields = Vec::new();
         for Revert {
@@ -459,17 +465,18 @@ impl Undoing {
         } in reverts
         {
             if let Some(former) = former {
-                let value = load(tx, &record.field(former.name.clone()), &former)?;
-                let written = writing.put(tx, &former.name, value, &former.source, former.at)?;
+                let value = load_value(tx, &record.field(former.name.clone()), &former)?;
+                let written =
+                    writing.put_version(tx, &former.name, value, &former.source, former.at)?;
                 self.written.push(written);
             } else if let Some(current) = current {
                 added_fields.push(&current.name);
             }
-            digests.put(change.field, change.brought);
+            digests.set(change.field, change.previous_digest);
         }
-        writing.brought = Some(digests);
+        writing.import_digests = Some(digests);
         let counts = writing.finish(tx)?;
-        add(tx, counts)?;
+        add_to_counts(tx, counts)?;
 
         for name in added_fields {
             self.remove(tx, &record, Some(name))?;
@@ -485,11 +492,11 @@ impl Undoing {
         record: &RecordPath,
         field: Option<&FieldName>,
     ) -> StepResult<()> {
-        let whose = about::audience(tx, record)?;
-        let fields = take_out(tx, record, field)?;
-        self.gone.push(Gone {
+        let whose = subject::load_audience(tx, record)?;
+        let fields = remove_without_digests(tx, record, field)?;
+        self.gone.push(RecordRemoval {
             record: record.clone(),
-            whose,
+            subject: whose,
             fields,
         });
         Ok(())
@@ -497,7 +504,7 @@ impl Undoing {
 
     /// Holds the changes back, and returns `true`, if any of these fields is lent while consent is
     /// missing. Each field comes with the version that would replace it.
-    fn has_to_wait(
+    fn hold_back_if_lent(
         &mut self,
         tx: &Tx<'_>,
         record: &RecordPath,
@@ -510,19 +517,19 @@ impl Undoing {
         let mut held = Vec::new();
         for (field, replacement) in fields {
             let path = record.field(field.name.clone());
-            for peer in self
-                .holders
-                .named(tx, &path, FieldIs::Existing, HELD_BACK_MAX)?
+            for peer in
+                self.holders
+                    .affected_petnames(tx, &path, FieldIs::Existing, HELD_BACK_MAX)?
             {
-                let now = crate::record::present(tx, &path)?.map(|present| present.value);
+                let now = crate::record::current_value(tx, &path)?.map(|present| present.value);
                 let then = replacement
-                    .map(|former| load(tx, &path, former))
+                    .map(|former| load_value(tx, &path, former))
                     .transpose()?;
                 held.push(HeldBackView {
                     path: path.clone(),
                     peer,
-                    now,
-                    then,
+                    current: now,
+                    proposed: then,
                 });
             }
         }

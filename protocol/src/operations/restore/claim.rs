@@ -16,23 +16,23 @@
 //!   notified.
 
 use super::{
-    beginning::{self, Beginning},
+    first_entry::{self, FirstEntry},
     former_keys::{FormerHome, FormerKeys},
 };
 use crate::{
     exchanges::{rights, threads},
     model::{
         limits::{
-            BACKUP_AGE_MAX, OFFER_KEEPS_ITS_PLACE, RESTORE_PAUSE, RESTORES_AHEAD_MAX,
-            RIVAL_TOLD_EVERY,
+            BACKUP_AGE_MAX, RESTORE_OFFER_HOLD, RESTORE_PAUSE, RESTORES_AHEAD_MAX,
+            RIVAL_NOTICE_INTERVAL,
         },
         refusal::Refusal,
         time::Timestamp,
     },
     peer::{
-        capabilities::unless_too_old,
+        capabilities::ignore_peer_too_old,
         doubts::{Doubts, WaitingOffer},
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         incarnation::Incarnation,
         log,
         relationship::{Freeze, Relationship},
@@ -46,7 +46,7 @@ use crate::{
     wire::{
         body::Acknowledged,
         doubt::{Doubt, Objection},
-        session::Offer,
+        session::LogOffer,
     },
 };
 
@@ -55,18 +55,18 @@ pub(crate) struct Admitted {
     former: FormerKeys,
     /// The home whose keys the offer replaces.
     replaces: FormerHome,
-    by_our_person: bool,
+    is_approved_by_user: bool,
     restore_key: Option<[u8; 32]>,
 }
 
 /// Decides on the offer of a new log, given its first entry. An offer that needs approval is
 /// recorded for our user. `is_connected` says whether the peer has a session under the present
 /// keys.
-pub(crate) fn judge(
+pub(crate) fn judge_offer(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
-    offer: &Offer,
-    first: &Beginning,
+    offer: &LogOffer,
+    first: &FirstEntry,
     is_connected: bool,
 ) -> StepResult<Result<Admitted, Objection>> {
     let is_contested = relationship.is_contested();
@@ -75,13 +75,13 @@ pub(crate) fn judge(
     }
 
     let acknowledged = first.acknowledged;
-    let verified_at = written_at(tx, relationship, &acknowledged)?;
+    let verified_at = verified_backup_time(tx, relationship, &acknowledged)?;
     let backup_at = verified_at.unwrap_or(relationship.since);
 
-    let mut former = FormerKeys::of(tx, relationship.id)?;
+    let mut former = FormerKeys::load_or_default(tx, relationship.id)?;
     let is_first_restore = former.newest_backup.is_none();
     let log_start = Acknowledged {
-        log: log::own(tx, relationship)?.log,
+        log: log::load_own(tx, relationship)?.log,
         sequence: 0,
         hash: [0; 32],
     };
@@ -99,21 +99,26 @@ pub(crate) fn judge(
     } else {
         0
     };
-    let is_too_often = Incarnation::of(tx, relationship)?
-        .is_some_and(|row| row.is_too_often(tx, relationship, spare));
+    let is_too_often = Incarnation::load(tx, relationship)?
+        .is_some_and(|row| row.has_too_many_restores(tx, relationship, spare));
 
     // A closed relationship lends nothing, and the restored side has to learn that it is closed.
     let is_too_old =
         tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
     let is_approved = relationship
         .doubts
-        .waiting
+        .waiting_offer
         .is_some_and(|waiting| waiting.log == offer.log && waiting.is_accepted);
     let follows_another = !former.homes.is_empty();
     let needs_approval = is_contested || is_too_often || is_too_old;
     if !is_approved
         && (needs_approval
-            || restore_key::holds_back(tx, relationship, follows_another, first.restore_key)?)
+            || restore_key::hold_back_if_unpublished(
+                tx,
+                relationship,
+                follows_another,
+                first.restore_key,
+            )?)
     {
         let waiting = WaitingOffer {
             log: offer.log,
@@ -121,15 +126,15 @@ pub(crate) fn judge(
             last_offered: tx.wall(),
             is_accepted: false,
         };
-        note_waiting(tx, relationship, waiting);
+        queue_for_approval(tx, relationship, waiting);
         return Ok(Err(Objection::NeedsYes));
     }
 
-    let replaces = FormerHome::of(relationship, tx.wall());
+    let replaces = FormerHome::capture(relationship, tx.wall());
     Ok(Ok(Admitted {
         former,
         replaces,
-        by_our_person: is_approved,
+        is_approved_by_user: is_approved,
         restore_key: first.restore_key,
     }))
 }
@@ -138,15 +143,15 @@ pub(crate) fn judge(
 /// that no pause follows.
 ///
 /// `first` is `None` if our backup already had this log.
-pub(crate) fn judge_while_waiting(
+pub(crate) fn judge_offer_while_restored(
     tx: &Tx<'_>,
     relationship: &Relationship,
-    first: Option<&Beginning>,
+    first: Option<&FirstEntry>,
 ) -> StoreResult<Option<Admitted>> {
     let is_believed = match first {
         // The backups of earlier releases know no live key.
         Some(first) => first.is_from_live_home || relationship.their_live.is_none(),
-        None => Incarnation::of(tx, relationship)?.is_none_or(|row| !row.was_doubted),
+        None => Incarnation::load(tx, relationship)?.is_none_or(|row| !row.was_doubted),
     };
     if is_believed {
         return Ok(None);
@@ -156,22 +161,22 @@ pub(crate) fn judge_while_waiting(
         former: FormerKeys::default(),
         replaces: FormerHome {
             sets: Vec::new(),
-            ..FormerHome::of(relationship, tx.wall())
+            ..FormerHome::capture(relationship, tx.wall())
         },
-        by_our_person: false,
+        is_approved_by_user: false,
         restore_key: first.and_then(|first| first.restore_key),
     }))
 }
 
 /// When we wrote the last entry that a backup acknowledges. The claimant cannot know the hash of an
 /// entry that is newer than its backup.
-fn written_at(
+fn verified_backup_time(
     tx: &Tx<'_>,
     relationship: &Relationship,
     acknowledged: &Acknowledged,
 ) -> StoreResult<Option<Timestamp>> {
-    let is_ours = super::logs(tx, relationship)?.contains(&(acknowledged.log, "sent"));
-    let header = log::kept_header(
+    let is_ours = super::all_logs(tx, relationship)?.contains(&(acknowledged.log, "sent"));
+    let header = log::load_header(
         tx,
         relationship.id.scope(acknowledged.log),
         acknowledged.sequence,
@@ -179,25 +184,28 @@ fn written_at(
     if !is_ours || header.is_none_or(|header| header.hash() != acknowledged.hash) {
         return Ok(None);
     }
-    Ok(log::kept(tx, relationship, acknowledged.log, acknowledged.sequence)?.map(|wire| wire.at))
+    Ok(
+        log::load_body(tx, relationship, acknowledged.log, acknowledged.sequence)?
+            .map(|wire| wire.at),
+    )
 }
 
 /// Records an offer for approval. A waiting offer is not replaced while it is being repeated, so
 /// that the approval goes to the backup whose date our user saw.
-fn note_waiting(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: WaitingOffer) {
-    match relationship.doubts.waiting {
+fn queue_for_approval(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: WaitingOffer) {
+    match relationship.doubts.waiting_offer {
         Some(waiting) if waiting.log == offer.log => {}
-        Some(waiting) if tx.wall().since(waiting.last_offered) < OFFER_KEEPS_ITS_PLACE => return,
-        _ => announce(tx, relationship),
+        Some(waiting) if tx.wall().since(waiting.last_offered) < RESTORE_OFFER_HOLD => return,
+        _ => emit_doubt_event(tx, relationship),
     }
-    relationship.doubts.waiting = Some(offer);
+    relationship.doubts.waiting_offer = Some(offer);
     relationship.save(tx);
 }
 
 impl Admitted {
     /// Updates the doubts about the peer. Call it after the keys are replaced, and before any entry
     /// of the new log is applied.
-    pub(crate) fn taken(self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
+    pub(crate) fn apply(self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
         let follows_another = !self.former.homes.is_empty();
         let was_restored = relationship.frozen == Some(Freeze::ContestedWhileRestored);
         let rival_at = relationship.doubts.rival_at;
@@ -215,21 +223,24 @@ impl Admitted {
             }
             relationship.frozen = None;
         } else {
-            self.former.keep(tx, relationship.id, self.replaces);
-            if !self.by_our_person {
+            self.former.add_and_save(tx, relationship.id, self.replaces);
+            if !self.is_approved_by_user {
                 relationship.doubts.rival_at = rival_at;
                 relationship.doubts.paused_until = Some(tx.wall().after(RESTORE_PAUSE));
             }
         }
 
         relationship.save(tx);
-        restore_key::expect(tx, relationship, follows_another, self.restore_key)
+        restore_key::begin_check(tx, relationship, follows_another, self.restore_key)
     }
 }
 
 /// Approves the waiting offer. It takes effect when the peer next repeats it.
-pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    let Some(waiting) = &mut relationship.doubts.waiting else {
+pub(crate) fn approve_waiting_offer(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+) -> StepResult<()> {
+    let Some(waiting) = &mut relationship.doubts.waiting_offer else {
         return Err(Refusal::NoBackupWaits {
             peer: relationship.petname.clone(),
         }
@@ -241,54 +252,57 @@ pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepRe
 }
 
 /// Ends the pause, if there is one. Returns whether there was.
-pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<bool> {
-    if !relationship.may_be_told() || relationship.doubts.paused_until.take().is_none() {
+pub(crate) fn lift_pause(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<bool> {
+    if !relationship.may_notify() || relationship.doubts.paused_until.take().is_none() {
         return Ok(false);
     }
 
     relationship.doubts.rival_at = None;
-    beginning::believe(tx, relationship)?;
+    first_entry::adopt_live_key(tx, relationship)?;
     relationship.save(tx);
-    say(tx, relationship, Doubt::Lifted)?;
-    rights::parcel::release(tx, relationship)?;
-    threads::release(tx, relationship)?;
+    send_doubt(tx, relationship, Doubt::Lifted)?;
+    rights::parcel::send_withheld_parts(tx, relationship)?;
+    threads::send_unsent(tx, relationship)?;
     if relationship.state == PeerState::Paired {
-        watch_event::of_peer(tx, relationship, "resumed");
+        watch_event::emit_for_peer(tx, relationship, "resumed");
     }
     Ok(true)
 }
 
 /// Records that two nodes claim to be the peer: the connected one answered after another offered to
 /// replace it.
-pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
+pub(crate) fn record_rival(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     if relationship.doubts.paused_until.is_some()
-        && !restore_key::was_named_ahead(tx, relationship.id)?
+        && !restore_key::was_published_in_advance(tx, relationship.id)?
     {
         // The connected node was itself just restored from a backup, so its claim is no better.
-        return contest(tx, relationship);
+        return freeze_as_contested(tx, relationship);
     }
 
     let is_notice_due = relationship
         .doubts
         .rival_at
-        .is_none_or(|at| tx.wall().since(at) >= RIVAL_TOLD_EVERY);
-    if is_notice_due && is_open(relationship) {
+        .is_none_or(|at| tx.wall().since(at) >= RIVAL_NOTICE_INTERVAL);
+    if is_notice_due && is_active(relationship) {
         relationship.doubts.rival_at = Some(tx.wall());
         relationship.save(tx);
-        announce(tx, relationship);
-        say(tx, relationship, Doubt::Rival)?;
+        emit_doubt_event(tx, relationship);
+        send_doubt(tx, relationship, Doubt::Rival)?;
     }
     Ok(())
 }
 
 /// Freezes the relationship, because two nodes have proved to be the peer and we cannot tell which
 /// is genuine.
-pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    if !relationship.may_be_told() {
+pub(crate) fn freeze_as_contested(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+) -> StepResult<()> {
+    if !relationship.may_notify() {
         return Ok(());
     }
 
-    say(tx, relationship, Doubt::Contested)?;
+    send_doubt(tx, relationship, Doubt::Contested)?;
     relationship.doubts.paused_until = None;
     relationship.doubts.rival_at = None;
     let reason = if relationship.state == PeerState::Restored {
@@ -298,23 +312,23 @@ pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepR
     };
     relationship.freeze(tx, reason);
 
-    tx.note(Note::Recall(relationship.id));
-    announce(tx, relationship);
+    tx.note(Note::RecallChanged(relationship.id));
+    emit_doubt_event(tx, relationship);
     Ok(())
 }
 
 /// Handles the peer's reason for not serving our session.
-pub(crate) fn objected(
+pub(crate) fn on_objection(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     objection: Objection,
 ) -> StoreResult<()> {
-    let are_we_restored = super::waits(tx, relationship)?;
+    let are_we_restored = super::awaits_peer(tx, relationship)?;
     match objection {
-        Objection::Replaced if !are_we_restored && relationship.may_be_told() => {
+        Objection::Replaced if !are_we_restored && relationship.may_notify() => {
             relationship.doubts = Doubts::default();
             relationship.freeze(tx, Freeze::Replaced);
-            announce(tx, relationship);
+            emit_doubt_event(tx, relationship);
         }
         Objection::InUse | Objection::NeedsYes
             if are_we_restored && relationship.doubts.objection != Some(objection) =>
@@ -328,23 +342,27 @@ pub(crate) fn objected(
 }
 
 /// Notifies the peer of a doubt, if it can read such entries. The rules apply either way.
-pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> StepResult<()> {
-    unless_too_old(log::append(tx, relationship, &doubt, None))?;
+pub(crate) fn send_doubt(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    doubt: Doubt,
+) -> StepResult<()> {
+    ignore_peer_too_old(log::append(tx, relationship, &doubt, None))?;
     Ok(())
 }
 
 /// Whether the relationship is confirmed, and neither frozen nor closed.
-pub(crate) fn is_open(relationship: &Relationship) -> bool {
+pub(crate) fn is_active(relationship: &Relationship) -> bool {
     matches!(relationship.state, PeerState::Paired | PeerState::Restored)
 }
 
-fn announce(tx: &mut Tx<'_>, relationship: &Relationship) {
-    watch_event::of_peer(tx, relationship, "doubt");
+fn emit_doubt_event(tx: &mut Tx<'_>, relationship: &Relationship) {
+    watch_event::emit_for_peer(tx, relationship, "doubt");
 }
 
 impl EntryHandler for Doubt {
     type Row = ();
-    const LINES: Lines = &[
+    const LINES: LogMessages = &[
         ("log-doubt-lifted", &[]),
         ("log-doubt-rival", &[]),
         ("log-doubt-paused", &[]),
@@ -352,7 +370,7 @@ impl EntryHandler for Doubt {
     ];
     const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -363,25 +381,25 @@ impl EntryHandler for Doubt {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         let doubt = *entry.body();
-        peer.doubts.theirs = Some((doubt, tx.wall()));
+        peer.doubts.peer_doubt = Some((doubt, tx.wall()));
         peer.save(tx);
         match doubt {
             // Our revocations no longer get through in the log.
-            Doubt::Paused { .. } | Doubt::Contested => tx.note(Note::Recall(peer.id)),
-            Doubt::Lifted => tx.note(Note::Believed(peer.id)),
+            Doubt::Paused { .. } | Doubt::Contested => tx.note(Note::RecallChanged(peer.id)),
+            Doubt::Lifted => tx.note(Note::PauseLifted(peer.id)),
             Doubt::Rival => {}
         }
         if doubt == Doubt::Contested {
             // The peer may still acknowledge our messages, but shows none of them.
-            threads::recall(tx, peer)?;
+            threads::withdraw_waiting(tx, peer)?;
         }
         if matches!(doubt, Doubt::Rival | Doubt::Contested) {
-            announce(tx, peer);
+            emit_doubt_event(tx, peer);
         }
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
+    fn log_line(&self, _: &LogContext<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(match self {
             Self::Lifted => "log-doubt-lifted",
             Self::Rival => "log-doubt-rival",

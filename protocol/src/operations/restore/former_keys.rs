@@ -9,7 +9,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{RelationshipId, RouteId},
-        limits::{FORMER_HOMES_MAX, FORMER_KEYS_KEPT},
+        limits::{FORMER_HOMES_MAX, FORMER_KEYS_RETENTION},
         time::Timestamp,
     },
     peer::relationship::{KeySet, PeerRef, Relationship},
@@ -41,23 +41,23 @@ pub(crate) struct FormerHome {
 
 impl FormerHome {
     /// Captures the peer's keys and addresses before its offer is accepted.
-    pub(super) fn of(relationship: &Relationship, now: Timestamp) -> Self {
+    pub(super) fn capture(relationship: &Relationship, now: Timestamp) -> Self {
         let mut sets: Vec<KeySet> = relationship
             .key_sets
             .iter()
             .map(KeySet::duplicate)
             .collect();
-        sets.sort_by_key(|set| set.generation != relationship.speaks);
+        sets.sort_by_key(|set| set.generation != relationship.hello_generation);
         Self {
             sets,
             addresses: relationship.addresses(),
-            until: now.after(FORMER_KEYS_KEPT),
+            until: now.after(FORMER_KEYS_RETENTION),
         }
     }
 }
 
 impl FormerKeys {
-    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
+    pub(crate) fn load_or_default(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::former_keys(id))?.unwrap_or_default())
     }
 
@@ -69,7 +69,7 @@ impl FormerKeys {
     }
 
     /// The keys that a hello with this route and generation may be made with.
-    pub(crate) fn named(
+    pub(crate) fn keys_for_hello(
         &self,
         route: RouteId,
         generation: u32,
@@ -84,7 +84,7 @@ impl FormerKeys {
 
     /// Adds a home and writes the row. When the row is full the oldest homes stay, so that a thief
     /// can't push out the owner's.
-    pub(super) fn keep(mut self, tx: &mut Tx<'_>, id: RelationshipId, home: FormerHome) {
+    pub(super) fn add_and_save(mut self, tx: &mut Tx<'_>, id: RelationshipId, home: FormerHome) {
         if self.homes.len() < FORMER_HOMES_MAX {
             for set in &home.sets {
                 tx.put(&Key::route(set.my_route), &PeerRef(id));

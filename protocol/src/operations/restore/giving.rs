@@ -10,37 +10,37 @@ use crate::{
         incarnation::Incarnation,
         log,
         relationship::Relationship,
-        unreviewed::{Giving, Unreviewed},
+        unreviewed::{SharingReview, Unreviewed},
     },
     step::{command::PeerState, store::StoreResult, tx::Tx},
 };
 
 /// Whether a restored company's gifts and grants to one customer resume by themselves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Turn {
+pub(crate) enum ResumeStatus {
     /// The company has not approved that in its review.
     Unreviewed,
     /// It is approved, and the customer has not answered yet.
-    Unheard,
+    AwaitingCustomer,
     /// It is approved, and the customer has answered.
-    GoesOn,
+    Ready,
     /// Nothing is on hold, or only `resume` ends that.
-    ByHand,
+    Manual,
 }
 
-impl Turn {
-    pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
+impl ResumeStatus {
+    pub(crate) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         if peer.state != PeerState::Restored {
-            return Ok(Self::ByHand);
+            return Ok(Self::Manual);
         }
 
-        let review = Unreviewed::of(tx)?.giving;
-        let undoubted = Incarnation::of(tx, peer)?.filter(|row| !row.was_doubted);
+        let review = Unreviewed::load_or_default(tx)?.sharing;
+        let undoubted = Incarnation::load(tx, peer)?.filter(|row| !row.was_doubted);
         Ok(match (review, undoubted) {
-            (Giving::Unreviewed, _) => Self::Unreviewed,
-            (Giving::Approved, Some(row)) if row.waits => Self::Unheard,
-            (Giving::Approved, Some(_)) if answers_our_restore(tx, peer)? => Self::GoesOn,
-            _ => Self::ByHand,
+            (SharingReview::Unreviewed, _) => Self::Unreviewed,
+            (SharingReview::Approved, Some(row)) if row.awaits_peer => Self::AwaitingCustomer,
+            (SharingReview::Approved, Some(_)) if answers_our_restore(tx, peer)? => Self::Ready,
+            _ => Self::Manual,
         })
     }
 }
@@ -48,19 +48,19 @@ impl Turn {
 /// Whether a restored company leaves this customer to its owner, even if it gives her nothing yet.
 /// A thief's statement ends the gifts that his backup does not know, and the next invoice would
 /// make them again.
-pub(super) fn is_left_to_the_owner(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    if Unreviewed::of(tx)?.giving == Giving::ByHand {
+pub(super) fn needs_manual_resume(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    if Unreviewed::load_or_default(tx)?.sharing == SharingReview::ByHand {
         return Ok(false);
     }
 
-    let was_doubted = Incarnation::of(tx, peer)?.is_some_and(|row| row.was_doubted);
+    let was_doubted = Incarnation::load(tx, peer)?.is_some_and(|row| row.was_doubted);
     Ok(was_doubted || !answers_our_restore(tx, peer)?)
 }
 
 /// Whether the peer began its log because of ours. One that comes from a backup itself began it
 /// without knowing ours.
 fn answers_our_restore(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let own_log = log::own(tx, peer)?.log;
-    let first = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?;
+    let own_log = log::load_own(tx, peer)?.log;
+    let first = log::load_body(tx, peer, log::load_peer(tx, peer)?.log, 1)?;
     Ok(first.is_some_and(|first| first.acknowledged.log == own_log))
 }

@@ -4,8 +4,8 @@
 //! only end things or ask for what is lent anyway, so it does not have to be trusted.
 
 use super::{
-    beginning,
-    giving::{Turn, is_left_to_the_owner},
+    first_entry,
+    giving::{ResumeStatus, needs_manual_resume},
 };
 use crate::{
     dispatch::cases,
@@ -14,7 +14,7 @@ use crate::{
     peer::{
         capabilities,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogMessages},
         log,
         relationship::Relationship,
         watch_event,
@@ -29,35 +29,39 @@ use crate::{
         body::{Closed, Resumed},
         extras::{BoxList, CounterList, Extras},
         recall::SpentSweeps,
-        statement::GRANT,
+        statement::GRANT_CASE,
     },
 };
 
 /// Whether both new logs have their first entries, and the peer's is a statement.
-pub(crate) fn has_begun(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
-    Ok(stated(tx, relationship)?.is_some() && log::own(tx, relationship)?.next > 1)
+pub(crate) fn have_both_logs_begun(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+    Ok(load_peer_statement(tx, relationship)?.is_some()
+        && log::load_own(tx, relationship)?.next_sequence > 1)
 }
 
 /// The statement that the other side's log begins with.
-pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Resumed>> {
-    log::kept_as(tx, relationship, log::theirs(tx, relationship)?.log, 1)
+pub(super) fn load_peer_statement(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+) -> StoreResult<Option<Resumed>> {
+    log::load_body_as(tx, relationship, log::load_peer(tx, relationship)?.log, 1)
 }
 
 /// Applies the peer's statement: cases that it dropped end here, and grants that it lost are
 /// resent. If we are the restored side, nothing is lent until our user resumes.
-pub(crate) fn resumed(
+pub(crate) fn apply_statement(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     peer_statement: &Resumed,
 ) -> StepResult<()> {
     let is_restored = relationship.state == PeerState::Restored;
-    let is_own_log_empty = log::own(tx, relationship)?.next == 1;
+    let is_own_log_empty = log::load_own(tx, relationship)?.next_sequence == 1;
 
     // Our statement opens our new log, and lists what was open before the peer's statement ended
     // anything.
     if is_own_log_empty {
-        let statement = cases::statement(tx, relationship.id)?;
-        beginning::write_answer(tx, relationship, &statement)?;
+        let statement = cases::build_statement(tx, relationship.id)?;
+        first_entry::write_answer(tx, relationship, &statement)?;
     }
     cases::resume(tx, relationship, peer_statement)?;
     if is_own_log_empty && relationship.state == PeerState::Closed {
@@ -66,43 +70,46 @@ pub(crate) fn resumed(
     if is_own_log_empty {
         let erased_through = rights::last_erasure(tx, relationship.id)?;
         threads::resend_lost(tx, relationship, erased_through)?;
-        watch_event::of_peer(tx, relationship, "peer_restored");
+        watch_event::emit_for_peer(tx, relationship, "peer_restored");
     }
 
-    if is_restored && !lends(tx, relationship)? && !is_left_to_the_owner(tx, relationship)? {
+    if is_restored && !is_lending_to(tx, relationship)? && !needs_manual_resume(tx, relationship)? {
         relationship.state = PeerState::Paired;
         relationship.save(tx);
     }
     Ok(())
 }
 
-fn lends(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
-    let grants = Grant::open_with(tx, relationship.id)?;
+fn is_lending_to(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+    let grants = Grant::load_open_with(tx, relationship.id)?;
     Ok(grants.iter().any(|grant| grant.is_lending(tx.wall())))
 }
 
 /// Resumes the grants to a peer: they get fresh keys, and all their values are resent.
-pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<Vec<Grant>> {
+pub(crate) fn resume_grants(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+) -> StepResult<Vec<Grant>> {
     relationship.state = PeerState::Paired;
     relationship.save(tx);
-    rights::parcel::release(tx, relationship)?;
-    threads::release(tx, relationship)?;
+    rights::parcel::send_withheld_parts(tx, relationship)?;
+    threads::send_unsent(tx, relationship)?;
 
     let mut resumed_grants = Vec::new();
-    for mut grant in Grant::open_with(tx, relationship.id)? {
+    for mut grant in Grant::load_open_with(tx, relationship.id)? {
         if grant.is_lending(tx.wall()) {
             resend_values(tx, relationship, &mut grant)?;
             resumed_grants.push(grant);
         }
     }
 
-    watch_event::of_peer(tx, relationship, "resumed");
+    watch_event::emit_for_peer(tx, relationship, "resumed");
     Ok(resumed_grants)
 }
 
 /// Adopts the peer's new live key and mailboxes. Of a doubted peer, only mailboxes at the markets
 /// that we already use count.
-fn follow_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> StoreResult<()> {
+fn adopt_new_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> StoreResult<()> {
     if let Some(BoxList(mut mailboxes)) = extras.get() {
         if peer.is_doubted() {
             mailboxes.retain(|mailbox| peer.boxes.access_to(&mailbox.market).is_some());
@@ -111,7 +118,7 @@ fn follow_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> Sto
     }
 
     if !peer.is_doubted() {
-        beginning::believe(tx, peer)?;
+        first_entry::adopt_live_key(tx, peer)?;
         if let Some(CounterList(counter)) = extras.get() {
             peer.their_counter = counter;
         }
@@ -122,10 +129,10 @@ fn follow_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> Sto
 
 impl EntryHandler for Resumed {
     type Row = ();
-    const LINES: Lines = &[("log-resumed", &[])];
+    const LINES: LogMessages = &[("log-resumed", &[])];
     const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
+    fn authorize(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
@@ -135,20 +142,20 @@ impl EntryHandler for Resumed {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        capabilities::heard(tx, peer.id, entry.extras().get().unwrap_or_default())?;
+        capabilities::set_peer_capabilities(tx, peer.id, entry.extras().get().unwrap_or_default())?;
         let SpentSweeps(spent) = entry.extras().get().unwrap_or_default();
-        sweeps::spend(tx, peer.id, &spent)?;
-        follow_home(tx, peer, entry.extras())?;
-        resumed(tx, peer, entry.body())?;
-        if Turn::of(tx, peer)? == Turn::GoesOn {
-            resume(tx, peer)?;
+        sweeps::mark_spent(tx, peer.id, &spent)?;
+        adopt_new_home(tx, peer, entry.extras())?;
+        apply_statement(tx, peer, entry.body())?;
+        if ResumeStatus::load(tx, peer)? == ResumeStatus::Ready {
+            resume_grants(tx, peer)?;
         }
         Ok(())
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.open
             .iter()
-            .any(|open| open.case == GRANT && open.id == *grant.as_bytes())
+            .any(|open| open.case == GRANT_CASE && open.id == *grant.as_bytes())
     }
 }

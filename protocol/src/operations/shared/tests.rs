@@ -8,7 +8,7 @@ use crate::{
     sharing::{
         api_keys::{RemoveKey, Scope, SecretHash, UseKey},
         mirror::{DatabaseUrl, FollowSetting, ReadMirror, RemoveMirror, SetMirror},
-        recipients::OurRecipients,
+        recipients::RecipientsTask,
         systems::{AddKey, AddSystem, ListSystems, RemoveSystem},
     },
     step::command::{self, Command, Input, PeerState, SetItem},
@@ -21,7 +21,7 @@ struct Company(BTreeMap<String, Item>);
 impl Company {
     /// Publishes as a node does, but leaves the engine untold.
     fn takes(&mut self, shard: &mut Ours) -> Vec<Item> {
-        let (mut items, _) = does(shard, Unpublished);
+        let (mut items, _) = does(shard, ListUnpublished);
         items
             .retain(|item| self.0.get(&item.name).map_or(0, |known| known.version) == item.version);
         items.iter_mut().for_each(|item| item.version += 1);
@@ -32,7 +32,7 @@ impl Company {
 
     fn meets(&mut self, shard: &mut Ours) -> Adopted {
         let mut all = Adopted::default();
-        for step in in_steps(self.0.values().cloned().collect()) {
+        for step in split_into_steps(self.0.values().cloned().collect()) {
             let Adopted { lost, skipped } = does(shard, step);
             all = Adopted {
                 lost: [all.lost, lost].concat(),
@@ -41,7 +41,7 @@ impl Company {
         }
 
         let items = self.takes(shard);
-        does(shard, Published(items));
+        does(shard, MarkPublished(items));
         all
     }
 
@@ -86,20 +86,22 @@ fn key(system: Option<&str>) -> AddKey {
         scopes: vec![Scope::Feed],
         system,
         until: None,
-        hash: SecretHash::of(b"secret"),
+        hash: SecretHash::from_secret(b"secret"),
     }
 }
 
 fn lets_in(shard: &mut Ours) -> bool {
-    shard.does(UseKey(SecretHash::of(b"secret"))).is_ok()
+    shard
+        .does(UseKey(SecretHash::from_secret(b"secret")))
+        .is_ok()
 }
 
 fn set(path: &str, text: &str, about: &str) -> command::Set {
     let input = Input::Typed(Value::text(text));
     let item = SetItem {
         path: path.parse().unwrap(),
-        explicit: None,
-        schema: None,
+        explicit_type: None,
+        schema_type: None,
         input,
     };
     command::Set {
@@ -110,7 +112,7 @@ fn set(path: &str, text: &str, about: &str) -> command::Set {
 
 fn has(shard: &mut Ours, path: &str, text: &str) -> bool {
     let present = shard
-        .sees(|tx| crate::record::present(tx, &path.parse().unwrap()))
+        .sees(|tx| crate::record::current_value(tx, &path.parse().unwrap()))
         .unwrap();
     present.is_some_and(|present| present.value == Value::text(text))
 }
@@ -129,7 +131,7 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
 
     does(&mut first, set("note/1/text", "ours", "nobody"));
     does(&mut first, set("contact/me/name", "Shop", "nobody"));
-    assert!(does(&mut first, Unpublished).0.is_empty());
+    assert!(does(&mut first, ListUnpublished).0.is_empty());
 
     let mut company = Company::default();
     let mut first = joined(first, 0);
@@ -158,18 +160,18 @@ fn replacing_the_codes_on_one_shard_moves_the_counter_of_each_once() {
         sells: Vec::new(),
         areas: Vec::new(),
     };
-    does(&mut first, markets::Markets::Add(market));
+    does(&mut first, markets::ManageMarkets::Add(market));
     company.spreads(&mut first, &mut second);
     let counter = |shard: &mut Ours| {
         let code = does(
             shard,
             command::AddCode {
                 ask: None,
-                at: command::CodeAt::Here,
+                at: command::CodeAddresses::Here,
                 app: None,
             },
         );
-        crate::peer::pairing::invitation::read_invitation(&code.text)
+        crate::peer::pairing::invitation::parse_scanned(&code.text)
             .unwrap()
             .named_boxes()
     };
@@ -194,14 +196,14 @@ fn all_shards_have_the_same_recipients() {
     );
     let listed = does(
         &mut first,
-        OurRecipients::Add(Purpose::parse("delivery").unwrap(), dpd),
+        RecipientsTask::Add(Purpose::parse("delivery").unwrap(), dpd),
     );
     company.spreads(&mut first, &mut second);
-    assert_eq!(does(&mut second, OurRecipients::List), listed);
+    assert_eq!(does(&mut second, RecipientsTask::List), listed);
 
-    does(&mut second, OurRecipients::Remove("DPD".into()));
+    does(&mut second, RecipientsTask::Remove("DPD".into()));
     company.spreads(&mut second, &mut first);
-    assert_eq!(does(&mut first, OurRecipients::List), []);
+    assert_eq!(does(&mut first, RecipientsTask::List), []);
 }
 
 #[test]
@@ -209,7 +211,9 @@ fn of_two_changes_the_first_published_wins_and_the_other_shard_learns_that() {
     let (mut company, mut first, mut second) = company();
     does(&mut first, system(true));
     let changed = crate::step::shared::ChangedNames::default();
-    let command = system(false).erase().noting(changed.clone());
+    let command = system(false)
+        .into_any()
+        .recording_changes_in(changed.clone());
     second.takes(crate::step::event::Event::Command {
         ticket: command::Ticket(1),
         command,
@@ -229,7 +233,7 @@ fn a_crash_after_publishing_is_no_conflict_and_a_change_during_it_is_not_lost() 
     does(&mut first, set("price/1/net", "2", "everybody"));
     let under_way = company.takes(&mut first);
     does(&mut first, set("price/1/net", "3", "everybody"));
-    does(&mut first, Published(under_way));
+    does(&mut first, MarkPublished(under_way));
     company.spreads(&mut first, &mut second);
     assert!(has(&mut second, "price/1/net", "3"));
 }
@@ -253,10 +257,10 @@ fn a_system_that_was_replaced_while_a_shard_was_down_has_confirmed_nothing_there
     let (mut company, mut first, mut second) = company();
     does(&mut first, system(false));
     company.spreads(&mut first, &mut second);
-    let (cursor, _) = does(&mut second, systems::Bells);
+    let (cursor, _) = does(&mut second, systems::ListDueWebhooks);
     does(
         &mut second,
-        systems::Done {
+        systems::ConfirmProgress {
             system: "crm".to_owned(),
             cursor,
             except: Vec::new(),
@@ -310,7 +314,7 @@ fn what_a_newer_program_wrote_is_read_as_far_as_it_is_known_and_never_changed() 
     );
     assert!(company.0 == before && does(&mut second, ListSystems).len() == 1);
     assert_eq!(
-        does(&mut second, Versions(None)),
+        does(&mut second, ListVersions(None)),
         [("system/crm".to_owned(), 1)]
     );
 }
@@ -350,7 +354,7 @@ fn a_mirror_that_another_shard_removed_holds_purges_back_until_it_is_left() {
         &mut first,
         SetMirror {
             url: DatabaseUrl("postgresql://db".to_owned()),
-            are_gone: false,
+            old_copies_are_gone: false,
         },
     );
     company.spreads(&mut first, &mut second);
@@ -359,13 +363,19 @@ fn a_mirror_that_another_shard_removed_holds_purges_back_until_it_is_left() {
         does(&mut second, ReadMirror).node
     );
 
-    does(&mut first, RemoveMirror { are_gone: false });
+    does(
+        &mut first,
+        RemoveMirror {
+            old_copies_are_gone: false,
+        },
+    );
     company.spreads(&mut first, &mut second);
     assert_eq!(does(&mut second, ListSystems).len(), 1);
 
     let next = does(&mut second, ReadMirror).next.unwrap();
     does(&mut second, FollowSetting(next.at));
     assert!(
-        does(&mut second, ListSystems).is_empty() && does(&mut second, Unpublished).0.is_empty()
+        does(&mut second, ListSystems).is_empty()
+            && does(&mut second, ListUnpublished).0.is_empty()
     );
 }

@@ -32,12 +32,12 @@ const ROUTINE: [&str; 6] = [
 
 /// The size of the end of what one side has written. An entry counts [`ENTRY_BYTES`] and its body,
 /// so the end has about 300 usual entries, or two of the largest reports of use.
-const END_BYTES: usize = 64 * 1_024;
+const TAIL_BYTES: usize = 64 * 1_024;
 const ENTRY_BYTES: usize = 128;
 
 /// Lists the entries of one relationship or of all, newest first, without routine ones.
 #[derive(Debug)]
-pub struct Latest {
+pub struct ListLatestEntries {
     /// The name or id of the one peer whose entries to list.
     pub peer: Option<String>,
     /// How many of the newest entries to leave out.
@@ -46,35 +46,35 @@ pub struct Latest {
     pub limit: usize,
 }
 
-impl Task for Latest {
+impl Task for ListLatestEntries {
     type Output = Listing<EntryView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let relationships = Relationship::named_or_all(tx, self.peer.as_deref())?;
+        let relationships = Relationship::resolve_or_all(tx, self.peer.as_deref())?;
         Ok(Listing {
-            items: latest(tx, &relationships, self.skip, self.limit, usize::MAX)?,
+            items: list_latest(tx, &relationships, self.skip, self.limit, usize::MAX)?,
             next: None,
         })
     }
 }
 
-/// Like [`Latest`], but it reads at most 64 KiB of what each side has written, and so may miss
-/// older entries.
+/// Like [`ListLatestEntries`], but it reads at most 64 KiB of what each side has written, and so
+/// may miss older entries.
 #[derive(Debug)]
-pub struct Recent {
+pub struct ListRecentEntries {
     /// The name or id of the one peer whose entries to list.
     pub peer: Option<String>,
     /// The most entries to list.
     pub limit: usize,
 }
 
-impl Task for Recent {
+impl Task for ListRecentEntries {
     type Output = Listing<EntryView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let relationships = Relationship::named_or_all(tx, self.peer.as_deref())?;
+        let relationships = Relationship::resolve_or_all(tx, self.peer.as_deref())?;
         Ok(Listing {
-            items: latest(tx, &relationships, 0, self.limit, END_BYTES)?,
+            items: list_latest(tx, &relationships, 0, self.limit, TAIL_BYTES)?,
             next: None,
         })
     }
@@ -90,37 +90,37 @@ struct LogRef<'a> {
 }
 
 /// The logs of a relationship, oldest first.
-fn logs_of<'a>(tx: &Tx<'_>, relationship: &'a Relationship) -> StoreResult<Vec<LogRef<'a>>> {
+fn list_logs<'a>(tx: &Tx<'_>, relationship: &'a Relationship) -> StoreResult<Vec<LogRef<'a>>> {
     let mut logs = Vec::new();
-    for former in incarnation::former(tx, relationship)? {
+    for former in incarnation::former_logs(tx, relationship)? {
         logs.push(LogRef {
             relationship,
             id: former.log,
-            is_ours: former.sent,
-            next: former.next,
+            is_ours: former.is_ours,
+            next: former.next_sequence,
         });
     }
 
-    let ours = log::own(tx, relationship)?;
+    let ours = log::load_own(tx, relationship)?;
     logs.push(LogRef {
         relationship,
         id: ours.log,
         is_ours: true,
-        next: ours.next,
+        next: ours.next_sequence,
     });
-    let theirs = log::theirs(tx, relationship)?;
+    let theirs = log::load_peer(tx, relationship)?;
     logs.push(LogRef {
         relationship,
         id: theirs.log,
         is_ours: false,
-        next: theirs.next,
+        next: theirs.next_sequence,
     });
     Ok(logs)
 }
 
 /// Each log of a relationship with its direction and the sequence from which to read it: all of
-/// ours, and of the peer's only the last [`END_BYTES`].
-pub(super) fn ours_and_their_end(
+/// ours, and of the peer's only the last [`TAIL_BYTES`].
+pub(super) fn bounded_log_ranges(
     tx: &Tx<'_>,
     relationship: &Relationship,
 ) -> StoreResult<Vec<(LogId, &'static str, u64)>> {
@@ -131,7 +131,7 @@ pub(super) fn ours_and_their_end(
         is_ours,
         next,
         ..
-    } in logs_of(tx, relationship)?.into_iter().rev()
+    } in list_logs(tx, relationship)?.into_iter().rev()
     {
         if is_ours {
             starts.push((log, "sent", 1));
@@ -139,7 +139,7 @@ pub(super) fn ours_and_their_end(
         }
 
         let mut first = next;
-        while first > 1 && read_bytes < END_BYTES {
+        while first > 1 && read_bytes < TAIL_BYTES {
             first -= 1;
             let key = Key::entry(relationship.id.scope(log), first, EntryPart::Body);
             let body = tx.get_raw(&key)?;
@@ -155,7 +155,7 @@ pub(super) fn ours_and_their_end(
 /// Merges the logs of these relationships backwards by time, and returns `limit` entries that are
 /// not routine, after skipping `skip` such. It stops reading a side of a relationship once it has
 /// read `side_max_bytes` of it.
-pub(super) fn latest(
+pub(super) fn list_latest(
     tx: &Tx<'_>,
     relationships: &[Relationship],
     mut skip: usize,
@@ -164,7 +164,7 @@ pub(super) fn latest(
 ) -> StepResult<Vec<EntryView>> {
     let mut logs = Vec::new();
     for relationship in relationships {
-        logs.extend(logs_of(tx, relationship)?);
+        logs.extend(list_logs(tx, relationship)?);
     }
 
     let mut unread = Unread::default();
@@ -188,8 +188,8 @@ pub(super) fn latest(
 
         let heavy_before = tx.heavy_bytes();
         let direction = if log.is_ours { "sent" } else { "received" };
-        let body = kinds::body_of(&wire);
-        let view = super::entry(
+        let body = kinds::decode_stored(&wire);
+        let view = super::entry_view(
             tx,
             log.relationship,
             log.id,
@@ -231,7 +231,7 @@ impl Unread {
         log: &LogRef<'_>,
         sequence: u64,
     ) -> StoreResult<()> {
-        if let Some(body) = log::kept(tx, log.relationship, log.id, sequence)? {
+        if let Some(body) = log::load_body(tx, log.relationship, log.id, sequence)? {
             self.heap.push((body.at, index, sequence));
             self.bodies.insert(index, body);
         }

@@ -4,8 +4,8 @@
 use std::{collections::BTreeSet, fmt::Debug};
 
 use super::{
-    access_among, check::verify_logs, entries_since, entry_cursor, grant_views, latest::latest,
-    untold,
+    entries_since, entry_cursor, field_access_among, grant_views, latest::list_latest,
+    undelivered_ends, verify::verify_logs,
 };
 use crate::{
     model::{id::RelationshipId, path::FieldPath, time::Timestamp},
@@ -34,12 +34,12 @@ pub trait Stepwise: Clone + Debug + Send + Sync + 'static {
     /// One item of the listing.
     type Item: Output;
     /// The other tables of which it reads a few rows for each customer.
-    const FETCHED: &[Table];
+    const PREFETCHED_TABLES: &[Table];
     /// Whether it reads the customers' logs, whose length then limits a step too.
     const READS_LOGS: bool = false;
 
     /// Only customers who have a row in one of these tables are read.
-    fn leading(&self) -> &'static [Table] {
+    fn leading_tables(&self) -> &'static [Table] {
         &[Table::Relationships]
     }
 
@@ -47,7 +47,7 @@ pub trait Stepwise: Clone + Debug + Send + Sync + 'static {
     ///
     /// # Errors
     /// A fault of the store.
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>>;
+    fn read_customer(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>>;
 }
 
 /// An item of a listing that has pages. Those of one customer come oldest first.
@@ -63,7 +63,7 @@ pub struct Dated<T> {
 
 /// Reads the next customers of a listing, in the order of their ids.
 #[derive(Debug)]
-pub struct Step<L> {
+pub struct ReadPart<L> {
     /// The listing to read.
     pub listing: L,
     /// The last customer of the previous step. `None` starts at the first.
@@ -79,13 +79,16 @@ pub struct Part<T> {
     pub next: Option<RelationshipId>,
 }
 
-impl<L: Stepwise> Task for Step<L> {
+impl<L: Stepwise> Task for ReadPart<L> {
     type Output = Part<L::Item>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let (ids, mut next) = next_customers(tx, self.listing.leading(), self.after)?;
+        let (ids, mut next) = next_customers(tx, self.listing.leading_tables(), self.after)?;
         tx.prefetch(
-            L::FETCHED.iter().copied().chain([Table::Relationships]),
+            L::PREFETCHED_TABLES
+                .iter()
+                .copied()
+                .chain([Table::Relationships]),
             ids.iter().copied(),
         )?;
 
@@ -96,7 +99,8 @@ impl<L: Stepwise> Task for Step<L> {
                 continue;
             };
             if L::READS_LOGS {
-                entries += log::own(tx, &peer)?.next + log::theirs(tx, &peer)?.next;
+                entries += log::load_own(tx, &peer)?.next_sequence
+                    + log::load_peer(tx, &peer)?.next_sequence;
             }
 
             peers.push(peer);
@@ -107,12 +111,12 @@ impl<L: Stepwise> Task for Step<L> {
         }
 
         if L::READS_LOGS {
-            fetch_logs(tx, &peers)?;
+            prefetch_logs(tx, &peers)?;
         }
 
         let mut items = Vec::new();
         for peer in &peers {
-            for item in self.listing.of(tx, peer)? {
+            for item in self.listing.read_customer(tx, peer)? {
                 items.push((peer.id, item));
             }
         }
@@ -131,7 +135,7 @@ fn next_customers(
     let mut last: Option<RelationshipId> = None;
     for table in tables.iter().copied().map(Key::table) {
         // This key sorts after every row of the customer `after`.
-        let start = after.map(|id| table.clone().and(id.as_bytes()).and(&[u8::MAX; 64]));
+        let start = after.map(|id| table.clone().join(id.as_bytes()).join(&[u8::MAX; 64]));
         let rows = tx.scan_raw(&table, start.as_ref(), LEADING_ROWS)?;
         let found: Vec<_> = rows.iter().map(|(key, _)| key.relationship_id()).collect();
 
@@ -150,7 +154,7 @@ fn next_customers(
 
 /// Fetches logs from a remote store: the short ones together, and each long one with a read of its
 /// own.
-fn fetch_logs(tx: &Tx<'_>, peers: &[Relationship]) -> StoreResult<()> {
+fn prefetch_logs(tx: &Tx<'_>, peers: &[Relationship]) -> StoreResult<()> {
     const ROWS_MAX: usize = 512;
     if !tx.is_remote() {
         return Ok(());
@@ -158,15 +162,15 @@ fn fetch_logs(tx: &Tx<'_>, peers: &[Relationship]) -> StoreResult<()> {
 
     let mut logs = Vec::new();
     for peer in peers {
-        logs.push(*peer.id.scope(peer.my_log).as_bytes());
-        logs.push(*peer.id.scope(peer.their_log).as_bytes());
+        logs.push(*peer.id.scope(peer.my_first_log).as_bytes());
+        logs.push(*peer.id.scope(peer.their_first_log).as_bytes());
     }
 
     let tables = [Table::Entries, Table::EntryKeys];
     tx.prefetch(tables, logs.iter().copied())?;
     for table in tables {
         for log in &logs {
-            tx.scan_raw(&Key::table(table).and(log), None, ROWS_MAX)?;
+            tx.scan_raw(&Key::table(table).join(log), None, ROWS_MAX)?;
         }
     }
     Ok(())
@@ -190,14 +194,14 @@ pub struct Grants(pub Option<Direction>);
 
 impl Stepwise for Grants {
     type Item = Dated<GrantView>;
-    const FETCHED: &[Table] = &[Table::TheirLogs, Table::Suspended];
+    const PREFETCHED_TABLES: &[Table] = &[Table::TheirLogs, Table::Suspended];
 
-    fn leading(&self) -> &'static [Table] {
+    fn leading_tables(&self) -> &'static [Table] {
         &[Table::Grants, Table::EndedGrants]
     }
 
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
-        let mut grants = Grant::with(tx, peer.id)?;
+    fn read_customer(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+        let mut grants = Grant::load_all_with(tx, peer.id)?;
         grants.retain(|grant| self.0.is_none_or(|direction| direction == grant.direction));
         grants.sort_by_key(|grant| (grant.not_before, grant.id));
 
@@ -206,7 +210,7 @@ impl Stepwise for Grants {
         for (grant, item) in grants.iter().zip(views) {
             items.push(Dated {
                 at: grant.not_before,
-                cursor: grant.shown.long(),
+                cursor: grant.shown_id.long(),
                 item,
             });
         }
@@ -220,14 +224,18 @@ pub struct Access(pub FieldPath);
 
 impl Stepwise for Access {
     type Item = GrantView;
-    const FETCHED: &[Table] = Grants::FETCHED;
+    const PREFETCHED_TABLES: &[Table] = Grants::PREFETCHED_TABLES;
 
-    fn leading(&self) -> &'static [Table] {
-        Grants(None).leading()
+    fn leading_tables(&self) -> &'static [Table] {
+        Grants(None).leading_tables()
     }
 
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<GrantView>> {
-        Ok(access_among(tx, &self.0, &Grant::with(tx, peer.id)?)?)
+    fn read_customer(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<GrantView>> {
+        Ok(field_access_among(
+            tx,
+            &self.0,
+            &Grant::load_all_with(tx, peer.id)?,
+        )?)
     }
 }
 
@@ -242,9 +250,9 @@ pub struct Asks {
 
 impl Stepwise for Asks {
     type Item = Dated<AskView>;
-    const FETCHED: &[Table] = &[];
+    const PREFETCHED_TABLES: &[Table] = &[];
 
-    fn leading(&self) -> &'static [Table] {
+    fn leading_tables(&self) -> &'static [Table] {
         if self.only_open {
             &[Table::Asks]
         } else {
@@ -252,11 +260,11 @@ impl Stepwise for Asks {
         }
     }
 
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+    fn read_customer(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
         let mut asks = if self.only_open {
-            Ask::open_with(tx, peer.id)?
+            Ask::load_open_with(tx, peer.id)?
         } else {
-            Ask::with(tx, peer.id)?
+            Ask::load_all_with(tx, peer.id)?
         };
         asks.retain(|ask| {
             self.direction
@@ -265,8 +273,8 @@ impl Stepwise for Asks {
         asks.sort_by_key(|ask| (ask.at, ask.id));
         let dated = |ask: Ask| Dated {
             at: ask.at,
-            cursor: ask.shown.long(),
-            item: ask.shown_in(peer.state).view(&peer.petname),
+            cursor: ask.shown_id.long(),
+            item: ask.effective_in(peer.state).view(&peer.petname),
         };
         Ok(asks.into_iter().map(dated).collect())
     }
@@ -278,7 +286,7 @@ pub struct Log(pub Option<Timestamp>);
 
 impl Stepwise for Log {
     type Item = Dated<EntryView>;
-    const FETCHED: &[Table] = &[
+    const PREFETCHED_TABLES: &[Table] = &[
         Table::OwnLogs,
         Table::TheirLogs,
         Table::Incarnations,
@@ -290,7 +298,7 @@ impl Stepwise for Log {
     ];
     const READS_LOGS: bool = true;
 
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+    fn read_customer(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
         let entries = entries_since(tx, std::slice::from_ref(peer), self.0)?;
         Ok(entries
             .into_iter()
@@ -309,11 +317,11 @@ pub struct Latest(pub usize);
 
 impl Stepwise for Latest {
     type Item = EntryView;
-    const FETCHED: &[Table] = Log::FETCHED;
+    const PREFETCHED_TABLES: &[Table] = Log::PREFETCHED_TABLES;
     const READS_LOGS: bool = true;
 
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<EntryView>> {
-        latest(tx, std::slice::from_ref(peer), 0, self.0, usize::MAX)
+    fn read_customer(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<EntryView>> {
+        list_latest(tx, std::slice::from_ref(peer), 0, self.0, usize::MAX)
     }
 }
 
@@ -323,28 +331,28 @@ pub struct Verify;
 
 impl Stepwise for Verify {
     type Item = VerifiedView;
-    const FETCHED: &[Table] = &[Table::OwnLogs, Table::TheirLogs, Table::Incarnations];
+    const PREFETCHED_TABLES: &[Table] = &[Table::OwnLogs, Table::TheirLogs, Table::Incarnations];
     const READS_LOGS: bool = true;
 
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<VerifiedView>> {
+    fn read_customer(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<VerifiedView>> {
         Ok(vec![verify_logs(tx, std::slice::from_ref(peer))?])
     }
 }
 
 /// The customers who have not been notified of a revocation or a removal, each with their petname.
 #[derive(Clone, Debug)]
-pub struct Untold;
+pub struct UndeliveredEnds;
 
-impl Stepwise for Untold {
-    type Item = (String, command::Untold);
-    const FETCHED: &[Table] = &[Table::OwnLogs, Table::Overdue];
+impl Stepwise for UndeliveredEnds {
+    type Item = (String, command::UndeliveredRevocations);
+    const PREFETCHED_TABLES: &[Table] = &[Table::OwnLogs, Table::Overdue];
 
-    fn leading(&self) -> &'static [Table] {
-        Grants(None).leading()
+    fn leading_tables(&self) -> &'static [Table] {
+        Grants(None).leading_tables()
     }
 
-    fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
-        Ok(match untold(tx, peer)? {
+    fn read_customer(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
+        Ok(match undelivered_ends(tx, peer)? {
             Some(summary) => vec![(peer.petname.clone(), summary)],
             None => Vec::new(),
         })

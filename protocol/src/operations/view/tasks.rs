@@ -20,7 +20,7 @@ use crate::{
     step::{
         command::{
             AskDirection, AskState, AskView, EntryView, ExportedRecord, FieldView, GrantView,
-            Listing, Missing, Page, UsedView,
+            Listing, OnMissingField, Page, UsedView,
         },
         task::Task,
         tx::{StepResult, Tx},
@@ -62,7 +62,7 @@ impl Task for Export {
         threads::export(tx, kind, &self.page, || {
             let mut listing = record::export(tx, kind, &self.page)?;
             for exported in &mut listing.items {
-                gift::acceptance::mark(tx, exported)?;
+                gift::acceptance::annotate_export(tx, exported)?;
             }
             wishes::add_to_export(tx, kind, &mut listing)?;
             Ok(listing)
@@ -81,13 +81,13 @@ impl Task for AskDetail {
     type Output = (AskView, Vec<FieldView>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let ask = Ask::named(tx, &self.ask)?;
+        let ask = Ask::find_by_prefix(tx, &self.ask)?;
         let relationship = Relationship::load(tx, ask.relationship)?;
-        let ask = ask.shown_in(relationship.state);
+        let ask = ask.effective_in(relationship.state);
 
         let values = if ask.direction == AskDirection::In && ask.state == AskState::Open {
             let selectors: Vec<_> = ask.selectors().cloned().collect();
-            super::preview(tx, Some(relationship.id), &selectors, Missing::Skipped)?
+            super::preview(tx, Some(relationship.id), &selectors, OnMissingField::Skip)?
         } else {
             Vec::new()
         };
@@ -104,7 +104,7 @@ pub struct Preview {
     /// The selectors of the grant that is being considered.
     pub selectors: Vec<Selector>,
     /// Whether a field that can't be lent is skipped or refused.
-    pub missing: Missing,
+    pub missing: OnMissingField,
 }
 
 impl Task for Preview {
@@ -120,21 +120,21 @@ impl Task for Preview {
 /// The id of the peer of this name, if a name is given.
 fn resolve_peer(tx: &Tx<'_>, name: Option<&str>) -> StepResult<Option<RelationshipId>> {
     match name {
-        Some(name) => Ok(Some(Relationship::named(tx, name)?.id)),
+        Some(name) => Ok(Some(Relationship::resolve(tx, name)?.id)),
         None => Ok(None),
     }
 }
 
 /// Reads the one grant whose id has this prefix.
 #[derive(Debug)]
-pub struct OneGrant(pub String);
+pub struct ReadGrant(pub String);
 
-impl Task for OneGrant {
+impl Task for ReadGrant {
     type Output = GrantView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<GrantView> {
-        let grant = Grant::named(tx, &self.0)?;
-        Ok(super::grant(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.0 })?)
+        let grant = Grant::find_by_prefix(tx, &self.0)?;
+        Ok(super::grant_view(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.0 })?)
     }
 }
 
@@ -150,22 +150,27 @@ impl Task for GrantDetail {
     type Output = (GrantView, Vec<EntryView>, Vec<UsedView>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let grant = Grant::named(tx, &self.grant)?;
+        let grant = Grant::find_by_prefix(tx, &self.grant)?;
         let relationship = Relationship::load(tx, grant.relationship)?;
-        let view = super::grant(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.grant })?;
+        let view = super::grant_view(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.grant })?;
 
         let mut entries = Vec::new();
         let mut positions = Vec::new();
-        for (log, direction, first) in super::latest::ours_and_their_end(tx, &relationship)? {
+        for (log, direction, first) in super::latest::bounded_log_ranges(tx, &relationship)? {
             let concerns_grant = |_, body: &Body| body.concerns(grant.id);
-            let found =
-                super::entries_of(tx, &relationship, (log, direction), first, concerns_grant)?;
+            let found = super::list_log_entries(
+                tx,
+                &relationship,
+                (log, direction),
+                first,
+                concerns_grant,
+            )?;
             positions.extend(found.iter().map(|entry| (log, entry.seq)));
             entries.extend(found);
         }
         entries.sort_by_key(|entry| entry.at);
 
-        let mut used = usage::listing::in_entries(tx, relationship.id, &positions)?;
+        let mut used = usage::listing::list_in_entries(tx, relationship.id, &positions)?;
         used.retain(|used| used.grant == view.grant);
         Ok((view, entries, used))
     }
@@ -173,7 +178,7 @@ impl Task for GrantDetail {
 
 /// Lists the uses of grants, one peer after the other. Each page is in the order of time.
 #[derive(Debug)]
-pub struct Used {
+pub struct ListUses {
     /// Only the uses of the grants with the peer of this name or id.
     pub peer: Option<String>,
     /// Only the uses from this time on. With it, a page may be short or empty although more follow.
@@ -182,12 +187,12 @@ pub struct Used {
     pub page: Page,
 }
 
-impl Task for Used {
+impl Task for ListUses {
     type Output = Listing<UsedView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let peer = resolve_peer(tx, self.peer.as_deref())?;
-        Ok(usage::listing::page(tx, peer, self.since, &self.page)?)
+        Ok(usage::listing::list_page(tx, peer, self.since, &self.page)?)
     }
 }
 
@@ -202,6 +207,6 @@ impl Task for AccessField {
     type Output = Vec<GrantView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        Ok(super::access(tx, &self.path)?)
+        Ok(super::field_access(tx, &self.path)?)
     }
 }

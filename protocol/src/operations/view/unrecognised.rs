@@ -3,7 +3,7 @@
 
 use crate::{
     exchanges::rights::Request,
-    peer::{case::Case, log, relationship::Relationship, unrecognised::Denied},
+    peer::{case::Case, log, relationship::Relationship, unrecognised::UnrecognisedRow},
     sharing::grant::Grant,
     step::{
         command::{NodeKind, PeerState, Unrecognised},
@@ -13,37 +13,39 @@ use crate::{
 };
 
 /// The notice about a peer, if there is one. `given` are its open grants from us.
-pub(super) fn notice(
+pub(super) fn build_notice(
     tx: &Tx<'_>,
     peer: &Relationship,
     given: &[Grant],
 ) -> StoreResult<Option<Unrecognised>> {
-    if peer.their_profile.kind != NodeKind::Vendor {
+    if peer.their_profile.kind != NodeKind::Company {
         return Ok(None);
     }
-    let Some(Denied { since }) = Denied::of(tx, peer.id)? else {
+    let Some(UnrecognisedRow { since }) = UnrecognisedRow::load(tx, peer.id)? else {
         return Ok(None);
     };
 
-    let last_contact = log::theirs(tx, peer)?.last_contact().unwrap_or(peer.since);
+    let last_contact = log::load_peer(tx, peer)?
+        .last_contact()
+        .unwrap_or(peer.since);
     // A newer relationship with a company of the same name shows that the person has paired again.
     let mut successor = None;
-    for other in Relationship::all(tx)? {
+    for other in Relationship::load_all(tx)? {
         let is_newer = other.state == PeerState::Paired && other.since > last_contact;
         if is_newer
             && other.their_profile.name == peer.their_profile.name
-            && Denied::of(tx, other.id)?.is_none()
+            && UnrecognisedRow::load(tx, other.id)?.is_none()
         {
             successor = Some(other.petname);
         }
     }
 
-    let has_request = Request::open_with(tx, peer.id)?
+    let has_request = Request::load_open_with(tx, peer.id)?
         .iter()
         .any(|request| request.is_ours && !request.is_over());
     Ok(Some(Unrecognised {
         since,
-        has_loans: !given.is_empty(),
+        has_grants: !given.is_empty(),
         has_request,
         successor,
     }))

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{kept_header, their_entry_missing};
+use super::{load_header, missing_entry_fault};
 use crate::{
     model::{
         codec::Coded,
@@ -21,16 +21,16 @@ use crate::{
 
 /// The sequence from which a log has all its entries.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct Start {
+pub(crate) struct LogStart {
     pub(crate) sequence: u64,
     /// The hash of the entry before it.
     pub(crate) previous: Hash,
 }
 
-impl Coded for Start {}
+impl Coded for LogStart {}
 
-impl Start {
-    pub(crate) fn of(tx: &Tx<'_>, log: Scoped<LogId>) -> StoreResult<Self> {
+impl LogStart {
+    pub(crate) fn load_or_default(tx: &Tx<'_>, log: Scoped<LogId>) -> StoreResult<Self> {
         Ok(tx.get(&Key::log_start(log))?.unwrap_or(Self {
             sequence: 1,
             previous: [0; 32],
@@ -42,14 +42,14 @@ impl Start {
 ///
 /// # Errors
 /// The store is damaged if it is missing for any other reason.
-pub(super) fn header(
+pub(super) fn header_unless_pruned(
     tx: &Tx<'_>,
     log: Scoped<LogId>,
     sequence: u64,
 ) -> StoreResult<Option<Header>> {
-    let header = kept_header(tx, log, sequence)?;
-    if header.is_none() && sequence >= Start::of(tx, log)?.sequence {
-        return Err(their_entry_missing());
+    let header = load_header(tx, log, sequence)?;
+    if header.is_none() && sequence >= LogStart::load_or_default(tx, log)?.sequence {
+        return Err(missing_entry_fault());
     }
     Ok(header)
 }
@@ -62,13 +62,13 @@ pub(crate) fn prune(
     next: u64,
     retained_bytes: usize,
 ) -> StoreResult<()> {
-    let old_start = Start::of(tx, log)?.sequence;
+    let old_start = LogStart::load_or_default(tx, log)?.sequence;
 
     // Walk back from the end until the tail is as large as it may be.
     let mut new_start = next;
     let mut tail_bytes = 0;
     while new_start > old_start {
-        tail_bytes += size_bytes(tx, log, new_start - 1)?;
+        tail_bytes += entry_size_bytes(tx, log, new_start - 1)?;
         if tail_bytes > retained_bytes {
             break;
         }
@@ -76,23 +76,23 @@ pub(crate) fn prune(
     }
 
     if new_start > old_start {
-        let last_pruned = kept_header(tx, log, new_start - 1)?.ok_or_else(their_entry_missing)?;
-        let start = Start {
+        let last_pruned = load_header(tx, log, new_start - 1)?.ok_or_else(missing_entry_fault)?;
+        let start = LogStart {
             sequence: new_start,
             previous: last_pruned.hash(),
         };
         tx.put(&Key::log_start(log), &start);
     }
-    if new_start > 1 && size_bytes(tx, log, 1)? > retained_bytes {
-        delete(tx, log, 1);
+    if new_start > 1 && entry_size_bytes(tx, log, 1)? > retained_bytes {
+        delete_entry(tx, log, 1);
     }
     for sequence in old_start.max(2)..new_start {
-        delete(tx, log, sequence);
+        delete_entry(tx, log, sequence);
     }
     Ok(())
 }
 
-fn keys(log: Scoped<LogId>, sequence: u64) -> [Key; 4] {
+fn entry_row_keys(log: Scoped<LogId>, sequence: u64) -> [Key; 4] {
     [
         Key::entry(log, sequence, EntryPart::Header),
         Key::entry(log, sequence, EntryPart::Body),
@@ -101,9 +101,9 @@ fn keys(log: Scoped<LogId>, sequence: u64) -> [Key; 4] {
     ]
 }
 
-fn size_bytes(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<usize> {
+fn entry_size_bytes(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<usize> {
     let mut total = 0;
-    for key in keys(log, sequence) {
+    for key in entry_row_keys(log, sequence) {
         if let Some(stored) = tx.get_raw(&key)? {
             total += key.as_bytes().len() + stored.len();
         }
@@ -111,8 +111,8 @@ fn size_bytes(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<usi
     Ok(total)
 }
 
-fn delete(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
-    for key in keys(log, sequence) {
+fn delete_entry(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
+    for key in entry_row_keys(log, sequence) {
         tx.delete(&key);
     }
 }

@@ -10,9 +10,9 @@ use allod_crypto::{Role, pairing::Invitation};
 
 use super::{
     Pairings,
-    allowance::{Allowance, Rate},
-    invitation::{Awaited, InvitationRow, InvitationState, Invitee, Scanned},
-    state::Load,
+    invitation::{AwaitedSeller, InvitationRow, InvitationState, Invitee, Scanned},
+    state::PairingQuota,
+    token_bucket::{Rate, TokenBucket},
 };
 use crate::{
     model::{
@@ -23,7 +23,7 @@ use crate::{
     },
     peer::{markets, relationship::Relationship},
     step::{
-        command::{ChoiceIs, NodeKind, PairingStage},
+        command::{ChoiceStatus, NodeKind, PairingStage},
         deadline::{Deadline, WISH},
         store::StoreResult,
         table::Key,
@@ -38,23 +38,27 @@ use crate::{
 
 /// The pairings that choices may begin. Each may cost a new box, of which a market allows 500 a
 /// day.
-const CHOICES: Rate = Rate {
+const NEW_CHOICES_RATE: Rate = Rate {
     burst: 100,
     every: Duration::from_secs(240),
 };
 /// How often a seller tries again for a person who did not answer. It is counted apart, so that
 /// those who sleep keep nobody else out.
-const RETRIES: Rate = Rate {
+const RETRIES_RATE: Rate = Rate {
     burst: 100,
     every: Duration::from_secs(2),
 };
 /// How long after its invitation was used a choice is checked, in case the pairing broke.
-const USED_LOOK: Duration = Duration::from_secs(60);
+const CHECK_AFTER_USE: Duration = Duration::from_secs(60);
 
 /// Schedules a check of the wish soon after its invitation was used.
-pub(super) fn note_used(tx: &mut Tx<'_>, row: &InvitationRow) {
-    if let Some(awaited) = &row.awaited {
-        Deadline::at_home(WISH).set(tx, tx.wall().after(USED_LOOK), awaited.wish);
+pub(super) fn schedule_wish_check(tx: &mut Tx<'_>, row: &InvitationRow) {
+    if let Some(awaited) = &row.awaited_seller {
+        Deadline::without_relationship(WISH).schedule(
+            tx,
+            tx.wall().after(CHECK_AFTER_USE),
+            awaited.wish,
+        );
     }
 }
 
@@ -62,40 +66,42 @@ pub(super) fn note_used(tx: &mut Tx<'_>, row: &InvitationRow) {
 #[derive(Default)]
 pub(super) struct Choices {
     /// The newest pairing of each invitation that is still in memory, by the invitation's hash.
-    begun: BTreeMap<Hash, InvitationId>,
+    started: BTreeMap<Hash, InvitationId>,
     /// Limits the first attempts.
-    new: Allowance,
-    retries: Allowance,
+    first_attempts: TokenBucket,
+    retries: TokenBucket,
 }
 
 /// Whether a scanner with this profile may learn ours. An invitation that no choice made admits
 /// anybody.
-pub(super) fn admits(
+pub(super) fn admits_scanner(
     tx: &Tx<'_>,
     id: InvitationId,
     transcript: &Hash,
     (profile, extras): &(Profile, Extras),
 ) -> StoreResult<bool> {
     let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
-    let Some(Awaited { seller, .. }) = row.as_ref().and_then(|row| row.awaited.as_ref()) else {
+    let Some(AwaitedSeller { seller, .. }) =
+        row.as_ref().and_then(|row| row.awaited_seller.as_ref())
+    else {
         return Ok(true);
     };
     let Some(proof) = extras.get::<DomainProof>() else {
         return Ok(false);
     };
 
-    Ok(profile.kind == NodeKind::Vendor
+    Ok(profile.kind == NodeKind::Company
         && proof.domain == seller.domain
         && proof.key == seller.key
         && tx.wall() < proof.until
-        && proof.is_for(transcript, Role::Scanner))
+        && proof.is_signed_for(transcript, Role::Scanner))
 }
 
 /// The name for a chosen seller, who must not pick its own while nobody looks. A long domain loses
 /// its beginning, since its end says whose it is.
-pub(super) fn petname(tx: &Tx<'_>, id: InvitationId) -> StoreResult<Option<String>> {
+pub(super) fn seller_petname(tx: &Tx<'_>, id: InvitationId) -> StoreResult<Option<String>> {
     let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
-    let Some(awaited) = row.as_ref().and_then(|row| row.awaited.as_ref()) else {
+    let Some(awaited) = row.as_ref().and_then(|row| row.awaited_seller.as_ref()) else {
         return Ok(None);
     };
 
@@ -106,7 +112,10 @@ pub(super) fn petname(tx: &Tx<'_>, id: InvitationId) -> StoreResult<Option<Strin
 }
 
 /// Whether an invitation is still unused, and the relationship that it led to.
-pub(crate) fn progress(tx: &Tx<'_>, id: InvitationId) -> StoreResult<(bool, Option<Relationship>)> {
+pub(crate) fn invitation_progress(
+    tx: &Tx<'_>,
+    id: InvitationId,
+) -> StoreResult<(bool, Option<Relationship>)> {
     let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else {
         return Ok((false, None));
     };
@@ -120,13 +129,13 @@ impl Pairings {
     pub(crate) fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,
-        awaited: Awaited,
+        awaited: AwaitedSeller,
         market_urls: &[MarketUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)> {
-        let our_markets = markets::ours(tx)?;
+        let our_markets = markets::load_ours(tx)?;
         let accesses: Vec<_> = market_urls
             .iter()
-            .map(|url| markets::access(&our_markets, url))
+            .map(|url| markets::access_for(&our_markets, url))
             .collect();
         let (id, ..) = self.invite_at(
             tx,
@@ -139,7 +148,7 @@ impl Pairings {
         let mut row: InvitationRow = tx
             .get(&Key::invitation(id))?
             .ok_or(Refusal::NoSuchPairing {})?;
-        row.awaited = Some(awaited);
+        row.awaited_seller = Some(awaited);
         tx.put(&Key::invitation(id), &row);
         Ok((id, row.raw.clone()))
     }
@@ -149,50 +158,51 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         invitation: &Invitation,
-    ) -> StepResult<Result<(InvitationId, Scanned), ChoiceIs>> {
+    ) -> StepResult<Result<(InvitationId, Scanned), ChoiceStatus>> {
         let pairings = &self.pairings;
         self.choices
-            .begun
+            .started
             .retain(|_, id| pairings.get(*id).is_some());
         let earlier = self
             .choices
-            .begun
+            .started
             .get(&invitation.hash())
             .and_then(|id| pairings.get(*id));
 
         let (allowance, rate) = match earlier {
-            None => (&mut self.choices.new, CHOICES),
-            Some(pairing) if pairing.is_under_way() => return Ok(Err(ChoiceIs::Waiting)),
+            None => (&mut self.choices.first_attempts, NEW_CHOICES_RATE),
+            Some(pairing) if pairing.is_in_progress() => return Ok(Err(ChoiceStatus::Waiting)),
             Some(pairing) if pairing.stage == PairingStage::Paired => {
-                return Ok(Err(ChoiceIs::Connected));
+                return Ok(Err(ChoiceStatus::Connected));
             }
-            Some(pairing) if pairing.ended == Some(pairing.silence()) => {
-                (&mut self.choices.retries, RETRIES)
+            Some(pairing) if pairing.end_reason == Some(pairing.unanswered_refusal()) => {
+                (&mut self.choices.retries, RETRIES_RATE)
             }
-            Some(_) => return Ok(Err(ChoiceIs::Refused)),
+            Some(_) => return Ok(Err(ChoiceStatus::Refused)),
         };
 
         // Half of the capacity stays free for the invitations that our own person accepts.
-        let is_busy = self.counter.is_closed || pairings.count(Load::Scanning) >= PENDING_MAX / 2;
-        if is_busy || !allowance.take(rate, tx.now.running) {
-            return Ok(Err(ChoiceIs::Waiting));
+        let is_busy =
+            self.counter.is_closed || pairings.count(PairingQuota::Scanning) >= PENDING_MAX / 2;
+        if is_busy || !allowance.try_take(rate, tx.now.running) {
+            return Ok(Err(ChoiceStatus::Waiting));
         }
 
         match self.accept(tx, &invitation.to_text(), None, |_, _| Ok(None)) {
             Ok((id, scanned, _)) => {
                 let pairing = self.pairings.get_mut(id).expect("it was just made");
                 pairing.by_offer = true;
-                self.choices.begun.insert(invitation.hash(), id);
+                self.choices.started.insert(invitation.hash(), id);
                 Ok(Ok((id, scanned)))
             }
-            Err(StepError::Refused(_)) => Ok(Err(ChoiceIs::Refused)),
+            Err(StepError::Refused(_)) => Ok(Err(ChoiceStatus::Refused)),
             Err(error) => Err(error),
         }
     }
 
     /// The new relationship of a seller's pairing and its link, once the person has answered with a
     /// profile.
-    pub(crate) fn chooser(&self, id: InvitationId) -> Option<(RelationshipId, Link)> {
+    pub(crate) fn choosing_customer(&self, id: InvitationId) -> Option<(RelationshipId, Link)> {
         let pairing = self.pairings.get(id)?;
         if !pairing.by_offer || pairing.stage != PairingStage::Comparing {
             return None;

@@ -9,21 +9,21 @@ use allod_crypto::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::entrances::{self, Entrance};
+use super::invitation_boxes::{self, InvitationBoxes};
 use crate::{
     model::{
-        address::{dial_address, multiaddr},
+        address::{parse_multiaddr, to_multiaddr},
         codec::Coded,
         id::CodeId,
         limits::CODES_MAX,
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, arrival::PlannedAsk},
+    peer::{arrival::PlannedAsk, subject},
     step::{
-        command::CodeAt,
+        command::CodeAddresses,
         secret::StoredKey,
-        shared::{self, Sort},
+        shared::{self, SharedKind},
         store::{StoreFault, StoreResult},
         table::{Key, Table},
         task::Task,
@@ -40,7 +40,7 @@ pub(crate) struct CodeRow {
     raw: Vec<u8>,
     /// The seed of its signing key.
     seed: StoredKey,
-    pub(crate) made: Timestamp,
+    pub(crate) created_at: Timestamp,
     pub(super) is_withdrawn: bool,
     pub(crate) ask: Option<Box<PlannedAsk>>,
     pub(crate) is_front: bool,
@@ -50,12 +50,17 @@ pub(crate) struct CodeRow {
 impl Coded for CodeRow {}
 
 /// Every shard answers every code. None is ever removed.
-pub(crate) const SHARED: Sort = Sort {
-    word: "code",
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "code",
     rank: 60,
-    ids: |tx| Ok(CodeRow::all(tx)?.iter().map(|row| row.id.long()).collect()),
+    ids: |tx| {
+        Ok(CodeRow::load_all(tx)?
+            .iter()
+            .map(|row| row.id.long())
+            .collect())
+    },
     read: |tx, id| {
-        let Some(id) = CodeId::whole(id) else {
+        let Some(id) = CodeId::parse(id) else {
             return Ok(None);
         };
         let row: Option<CodeRow> = tx.get(&Key::code(id))?;
@@ -73,15 +78,15 @@ impl CodeRow {
     pub(crate) fn add(
         tx: &mut Tx<'_>,
         own_addresses: &[String],
-        addresses: CodeAt,
+        addresses: CodeAddresses,
         ask: Option<Box<PlannedAsk>>,
         app: Option<String>,
     ) -> StepResult<Self> {
-        if !about::is_companys(tx)? {
+        if !subject::is_company(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
 
-        if Self::in_use(tx)?.len() >= CODES_MAX {
+        if Self::load_active(tx)?.len() >= CODES_MAX {
             return Err(Refusal::TooManyCodes {
                 most: CODES_MAX as u64,
             }
@@ -89,25 +94,25 @@ impl CodeRow {
         }
 
         let ways = match &addresses {
-            CodeAt::Here => {
-                let (ways, _) = Entrance::ways(tx, own_addresses)?;
+            CodeAddresses::Here => {
+                let (ways, _) = InvitationBoxes::prepare_ways(tx, own_addresses)?;
                 ways
             }
-            CodeAt::Shards(multiaddrs) | CodeAt::Front(multiaddrs) => {
-                Self::ways_to(tx, multiaddrs)?
+            CodeAddresses::Shards(multiaddrs) | CodeAddresses::Front(multiaddrs) => {
+                Self::ways_with_addresses(tx, multiaddrs)?
             }
         };
-        let is_front = matches!(addresses, CodeAt::Front(_));
+        let is_front = matches!(addresses, CodeAddresses::Front(_));
         let row = Self::create(tx, ways, is_front, ask, app);
         Ok(row.ok_or(Refusal::NoAddress {})?)
     }
 
     /// Exactly these addresses, and the counter's boxes.
-    fn ways_to(tx: &mut Tx<'_>, multiaddrs: &[String]) -> StoreResult<Ways> {
-        let (mut ways, _) = Entrance::ways(tx, multiaddrs)?;
+    fn ways_with_addresses(tx: &mut Tx<'_>, multiaddrs: &[String]) -> StoreResult<Ways> {
+        let (mut ways, _) = InvitationBoxes::prepare_ways(tx, multiaddrs)?;
         ways.addresses = multiaddrs
             .iter()
-            .filter_map(|address| dial_address(address))
+            .filter_map(|address| parse_multiaddr(address))
             .collect();
         Ok(ways)
     }
@@ -130,7 +135,7 @@ impl CodeRow {
             id: tx.invitation_tag(&code.name()).into(),
             raw: code.as_bytes().to_vec(),
             seed: StoredKey::from_bytes(&key.to_bytes()),
-            made: tx.wall(),
+            created_at: tx.wall(),
             is_withdrawn: false,
             ask,
             is_front,
@@ -142,33 +147,33 @@ impl CodeRow {
 
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Key::code(self.id), self);
-        SHARED.changed(tx, &self.id.long());
+        SHARED.note_changed(tx, &self.id.long());
     }
 
-    fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        tx.rows(&Key::table(Table::Codes))
+    fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        tx.scan_values(&Key::table(Table::Codes))
     }
 
     /// The code that a scanner calls by this name, if it is ours.
-    pub(super) fn named(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<Self>> {
+    pub(super) fn find_by_name(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<Self>> {
         tx.get(&Key::code(tx.invitation_tag(name).into()))
     }
 
     /// The codes that are not withdrawn, newest first.
-    pub(crate) fn in_use(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        let mut rows = Self::all(tx)?;
+    pub(crate) fn load_active(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        let mut rows = Self::load_all(tx)?;
         rows.retain(|row| !row.is_withdrawn);
-        rows.sort_by_key(|row| std::cmp::Reverse(row.made));
+        rows.sort_by_key(|row| std::cmp::Reverse(row.created_at));
         Ok(rows)
     }
 
     /// Parses the stored code.
-    pub(crate) fn code(&self) -> StoreResult<CounterCode> {
+    pub(crate) fn parse_code(&self) -> StoreResult<CounterCode> {
         CounterCode::from_bytes(&self.raw)
             .map_err(|_| StoreFault::damaged("a counter code cannot be read"))
     }
 
-    pub(super) fn key(&self) -> SigningIdentity {
+    pub(super) fn signing_key(&self) -> SigningIdentity {
         SigningIdentity::from_bytes(self.seed.bytes())
     }
 }
@@ -187,7 +192,7 @@ impl Task for RemoveCode {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<CodeId> {
-        let mut candidates = CodeRow::in_use(tx)?;
+        let mut candidates = CodeRow::load_active(tx)?;
         candidates.retain(|row| {
             self.code.len() > CodeId::PREFIX.len() && row.id.long().starts_with(&self.code)
         });
@@ -222,15 +227,20 @@ impl Task for ReplaceCodes {
     type Output = Vec<(CodeId, Option<CodeId>)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        if !about::is_companys(tx)? {
+        if !subject::is_company(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
-        entrances::move_counter(tx)?;
+        invitation_boxes::replace_counter_boxes(tx)?;
 
         let mut replaced = Vec::new();
-        for mut old in CodeRow::in_use(tx)? {
-            let addresses: Vec<String> = old.code()?.addresses().iter().map(multiaddr).collect();
-            let ways = CodeRow::ways_to(tx, &addresses)?;
+        for mut old in CodeRow::load_active(tx)? {
+            let addresses: Vec<String> = old
+                .parse_code()?
+                .addresses()
+                .iter()
+                .map(to_multiaddr)
+                .collect();
+            let ways = CodeRow::ways_with_addresses(tx, &addresses)?;
             let new = CodeRow::create(tx, ways, old.is_front, old.ask.take(), old.app.clone());
             old.is_withdrawn = true;
             old.save(tx);

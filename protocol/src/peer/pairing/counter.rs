@@ -10,10 +10,10 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Pairings, STEP_DEADLINE,
-    allowance::{Allowance, Rate},
     code::CodeRow,
-    shelf,
+    invitation_index,
     state::{Handshake, Pairing},
+    token_bucket::{Rate, TokenBucket},
 };
 use crate::{
     model::{
@@ -29,17 +29,17 @@ use crate::{
         task::Task,
         tx::{Note, StepResult, Tx},
     },
-    wire::{counter::Fetch, pair::PairAnswer},
+    wire::{counter::FetchRequest, pair::PairAnswer},
 };
 
 /// What one network address may fetch: a queue on the shop's own network, and then about a hundred
 /// a day.
-const EACH: Rate = Rate {
+const FETCHES_PER_ORIGIN: Rate = Rate {
     burst: 30,
     every: Duration::from_secs(900),
 };
 /// What all may fetch together. One address can use up only a small part of it.
-const ALL: Rate = Rate {
+const DIRECT_FETCHES: Rate = Rate {
     burst: 200,
     every: Duration::from_secs(10),
 };
@@ -52,7 +52,7 @@ const FETCHES_THROUGH_MARKETS: Rate = Rate {
 };
 /// The handshakes that they may finish. Each costs a new box, and this stays below the 500 a day
 /// that a market allows.
-const THROUGH_MARKETS: Rate = Rate {
+const HANDSHAKES_THROUGH_MARKETS: Rate = Rate {
     burst: 200,
     every: Duration::from_secs(300),
 };
@@ -70,14 +70,14 @@ impl BoxesADay {
 
     /// The handshakes through markets that fit into it. A market can claim any number, so the rate
     /// has a bound.
-    fn rate(tx: &Tx<'_>) -> StoreResult<Rate> {
+    fn handshake_rate(tx: &Tx<'_>) -> StoreResult<Rate> {
         let Self(boxes) = tx.get(&Self::key())?.unwrap_or_default();
         let scale = u32::try_from(boxes / BOXES_A_DAY)
             .unwrap_or(u32::MAX)
             .clamp(1, MARKET_SCALE_MAX);
         Ok(Rate {
-            burst: THROUGH_MARKETS.burst * scale,
-            every: THROUGH_MARKETS.every / scale,
+            burst: HANDSHAKES_THROUGH_MARKETS.burst * scale,
+            every: HANDSHAKES_THROUGH_MARKETS.every / scale,
         })
     }
 }
@@ -96,102 +96,109 @@ impl Task for BoxesADay {
 
 /// The rate limits of a company's counter.
 #[derive(Default)]
-pub(super) struct Counter {
+pub(super) struct CounterLimiter {
     /// Where each incoming link came from.
     pub(super) origins: BTreeMap<Link, Origin>,
     /// Callers whose origin is unknown share one bucket. Only a fetch that the overall limit admits
     /// adds an entry.
-    each: BTreeMap<Option<Origin>, Allowance>,
-    fetches_through_markets: Allowance,
-    through_markets: Allowance,
-    all: Allowance,
+    per_origin: BTreeMap<Option<Origin>, TokenBucket>,
+    fetches_through_markets: TokenBucket,
+    handshakes_through_markets: TokenBucket,
+    direct_fetches: TokenBucket,
     /// The disk is nearly full, so no stranger is admitted.
     pub(super) is_closed: bool,
 }
 
-impl Counter {
+impl CounterLimiter {
     /// Counts a fetch over this link, and returns whether the limits allow it.
-    fn admits(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
+    fn admit_fetch(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
         if self.is_closed {
             return Ok(false);
         }
 
         let running = tx.now.running;
         if link.is_through_market() {
-            let may_finish = self.through_markets.has_one(BoxesADay::rate(tx)?, running);
+            let may_finish = self
+                .handshakes_through_markets
+                .has_token(BoxesADay::handshake_rate(tx)?, running);
             return Ok(may_finish
                 && self
                     .fetches_through_markets
-                    .take(FETCHES_THROUGH_MARKETS, running));
+                    .try_take(FETCHES_THROUGH_MARKETS, running));
         }
 
         // This is a copy, so that a refused fetch costs its origin nothing.
         let origin = self.origins.get(&link).copied();
-        let mut bucket = self.each.get(&origin).copied().unwrap_or_default();
-        if !bucket.take(EACH, running) || !self.all.take(ALL, running) {
+        let mut bucket = self.per_origin.get(&origin).copied().unwrap_or_default();
+        if !bucket.try_take(FETCHES_PER_ORIGIN, running)
+            || !self.direct_fetches.try_take(DIRECT_FETCHES, running)
+        {
             return Ok(false);
         }
 
         // A full bucket is the same as none.
-        self.each.retain(|_, other| other.full_at > running);
-        self.each.insert(origin, bucket);
+        self.per_origin.retain(|_, other| other.full_at > running);
+        self.per_origin.insert(origin, bucket);
         Ok(true)
     }
 
     /// Counts a handshake that is about to become a relationship, and returns whether it may.
-    pub(super) fn finishes(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
+    pub(super) fn admit_handshake(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
         if !link.is_through_market() {
             return Ok(true);
         }
-        let rate = BoxesADay::rate(tx)?;
-        Ok(self.through_markets.take(rate, tx.now.running))
+        let rate = BoxesADay::handshake_rate(tx)?;
+        Ok(self
+            .handshakes_through_markets
+            .try_take(rate, tx.now.running))
     }
 }
 
 impl Pairings {
     /// Notes from where a link was opened.
-    pub(crate) fn called(&mut self, link: Link, origin: Origin) {
+    pub(crate) fn record_origin(&mut self, link: Link, origin: Origin) {
         self.counter.origins.insert(link, origin);
     }
 
     /// Closes the counter while the disk is nearly full.
-    pub(crate) fn room(&mut self, is_low: bool) {
+    pub(crate) fn set_disk_low(&mut self, is_low: bool) {
         self.counter.is_closed = is_low;
     }
 
     /// Answers a `Fetch`. `None` refuses it without an answer.
-    pub(super) fn issue(
+    pub(super) fn on_fetch(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
-        fetch: &Fetch<'_>,
+        fetch: &FetchRequest<'_>,
     ) -> StoreResult<Option<PairAnswer>> {
-        if !self.is_in_pace(link, tx.now.running) {
+        if !self.admit_first_message(link, tx.now.running) {
             return Ok(None);
         }
-        let Some(row) = CodeRow::named(tx, &fetch.code)? else {
+        let Some(row) = CodeRow::find_by_name(tx, &fetch.code)? else {
             return Ok(Some(PairAnswer::NoSuchCode));
         };
         if row.is_withdrawn {
-            return Ok(Some(fetch.withdrawn(&row.key())));
+            return Ok(Some(fetch.answer_withdrawn(&row.signing_key())));
         }
-        if Unreviewed::of(tx)?.has(row.id) {
+        if Unreviewed::load_or_default(tx)?.contains(row.id) {
             return Ok(Some(PairAnswer::Busy));
         }
-        if !self.counter.admits(tx, link)? {
-            tx.note(Note::Reached(Limit::Counter, None));
+        if !self.counter.admit_fetch(tx, link)? {
+            tx.note(Note::LimitReached(Limit::Counter, None));
             return Ok(Some(PairAnswer::Busy));
         }
 
         let secrets = Box::new(BundleSecrets::generate(tx.rng));
         let expires_s = tx.wall().after(STEP_DEADLINE).as_millis() / 1_000;
-        let invitation = Invitation::named(secrets.bundle().hash(), Vec::new(), expires_s, tx.rng);
+        let invitation =
+            Invitation::new_named(secrets.bundle().hash(), Vec::new(), expires_s, tx.rng);
         let invitation = Box::new(invitation.expect("only an address can be refused"));
-        let Some(answer) = fetch.issue(&row.key(), &invitation, tx.rng) else {
+        let Some(answer) = fetch.issue(&row.signing_key(), &invitation, tx.rng) else {
             return Ok(None);
         };
 
-        let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
+        let id = invitation_index::id_for(tx, &invitation.name().expect("it was made with one"))?;
         let pairing = Pairing {
             handshake: Handshake::InviterIssued {
                 secrets,

@@ -10,15 +10,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
-        address::{any_is_open_to_all, dial_address, multiaddr},
+        address::{any_is_open_to_all, parse_multiaddr, to_multiaddr},
         codec::Coded,
         id::RelationshipId,
         limits::MARKETS_MAX,
-        market::{BoxAddress, BoxName, IntentId, MarketUrl},
+        market::{BoxAddress, BoxName, MarketUrl, WishId},
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{arrival::PlannedAsk, domain::Claim, platform::Platform},
+    peer::{arrival::PlannedAsk, domain::DomainClaim, platform::Platform},
     wire::extras::Account,
 };
 
@@ -47,7 +47,7 @@ pub(super) struct InvitationRow {
     /// The relationship that it led to.
     pub(super) relationship: Option<RelationshipId>,
     /// Set if a choice of an offer made it.
-    pub(super) awaited: Option<Awaited>,
+    pub(super) awaited_seller: Option<AwaitedSeller>,
 }
 
 impl Coded for InvitationRow {}
@@ -64,9 +64,9 @@ impl InvitationRow {
 
 /// The only scanner that an invitation admits, and the wish that waits for it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Awaited {
-    pub(crate) seller: Claim,
-    pub(crate) wish: IntentId,
+pub(crate) struct AwaitedSeller {
+    pub(crate) seller: DomainClaim,
+    pub(crate) wish: WishId,
 }
 
 /// What an invitation says about whoever uses it.
@@ -105,7 +105,7 @@ impl Scanned {
             Self::Invitation(invitation) => invitation.addresses(),
             Self::Code(code) => code.addresses(),
         };
-        addresses.iter().map(multiaddr).collect()
+        addresses.iter().map(to_multiaddr).collect()
     }
 
     /// The addresses that this platform dials. A phone can dial none.
@@ -121,7 +121,7 @@ impl Scanned {
     /// The boxes at which this platform calls its maker. It needs none if it can dial an address
     /// that is open to all.
     #[must_use]
-    pub fn boxes(&self, platform: Platform) -> Vec<BoxAddress> {
+    pub fn boxes_for(&self, platform: Platform) -> Vec<BoxAddress> {
         if any_is_open_to_all(&self.addresses_for(platform)) {
             Vec::new()
         } else {
@@ -161,8 +161,8 @@ impl Scanned {
 
     /// All the markets that accepting it may contact, then and later.
     #[must_use]
-    pub fn markets(&self, platform: Platform) -> Vec<MarketUrl> {
-        self.boxes(platform)
+    pub fn markets_for(&self, platform: Platform) -> Vec<MarketUrl> {
+        self.boxes_for(platform)
             .into_iter()
             .map(|address| address.market)
             .collect()
@@ -183,7 +183,7 @@ impl Scanned {
 /// # Errors
 /// A refusal that says whether the text is not an invitation, truncated, damaged, or from a newer
 /// version.
-pub fn read_invitation(text: &str) -> Result<Scanned, Refusal> {
+pub fn parse_scanned(text: &str) -> Result<Scanned, Refusal> {
     let error = match Invitation::find(text) {
         Ok(invitation) => return Ok(Scanned::Invitation(invitation)),
         Err(error) => error,
@@ -191,15 +191,15 @@ pub fn read_invitation(text: &str) -> Result<Scanned, Refusal> {
     let error = match CounterCode::find(text) {
         Ok(code) => return Ok(Scanned::Code(code)),
         // A truncated code looks like a damaged invitation.
-        Err(InvitationError::CutShort) if error == InvitationError::Damaged => {
-            InvitationError::CutShort
+        Err(InvitationError::Truncated) if error == InvitationError::Damaged => {
+            InvitationError::Truncated
         }
         Err(_) => error,
     };
 
     Err(match error {
         InvitationError::NotAnInvitation { begins } => Refusal::NotAnInvitation { begins },
-        InvitationError::CutShort => Refusal::InvitationCut {},
+        InvitationError::Truncated => Refusal::InvitationCut {},
         InvitationError::Damaged => Refusal::InvitationDamaged {},
         InvitationError::Newer { version } => Refusal::InvitationNewer {
             version: u64::from(version),
@@ -212,11 +212,11 @@ pub fn read_invitation(text: &str) -> Result<Scanned, Refusal> {
 
 /// Picks the addresses to print: the first name, IPv4 and IPv6 address of each transport, since the
 /// scanner may be able to use only one of them. If that gives only one, the next address is added.
-pub(super) fn to_name(addresses: &[String]) -> Vec<DialAddress> {
+pub(super) fn pick_addresses(addresses: &[String]) -> Vec<DialAddress> {
     let class = |address: &DialAddress| (discriminant(&address.host), address.transport);
     let mut chosen = Vec::new();
     let mut others = Vec::new();
-    for address in addresses.iter().filter_map(|text| dial_address(text)) {
+    for address in addresses.iter().filter_map(|text| parse_multiaddr(text)) {
         if chosen
             .iter()
             .any(|earlier| class(earlier) == class(&address))

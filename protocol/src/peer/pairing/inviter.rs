@@ -9,10 +9,10 @@ use allod_crypto::{
 
 use super::{
     Pairings, STEP_DEADLINE, by_offer,
-    entrances::Entrance,
     invitation::{InvitationRow, InvitationState, Invitee},
-    open_profile, seal_profile, shelf,
-    state::{Handshake, Load, take_keys},
+    invitation_boxes::InvitationBoxes,
+    invitation_index, open_profile, seal_profile,
+    state::{Handshake, PairingQuota, derive_keys},
 };
 use crate::{
     model::{
@@ -24,7 +24,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{about, chosen::normalised, domain, markets, naming},
+    peer::{chosen_labels::normalise_label, domain, markets, naming, subject},
     step::{
         command::{InvitationView, PairingStage},
         store::StoreResult,
@@ -33,9 +33,9 @@ use crate::{
     },
     wire::{
         body::Profile,
-        counter::Fetch,
+        counter::FetchRequest,
         extras::{Account, Extras},
-        pair::{Attempt, PairAnswer, PairRequest},
+        pair::{AttemptId, PairAnswer, PairRequest},
     },
 };
 
@@ -52,7 +52,7 @@ impl Pairings {
         lifetime: Duration,
         invitee: Invitee,
     ) -> StepResult<(InvitationId, String, Timestamp)> {
-        let accesses: Vec<_> = markets::ours(tx)?
+        let accesses: Vec<_> = markets::load_ours(tx)?
             .iter()
             .map(markets::Market::access)
             .collect();
@@ -73,7 +73,7 @@ impl Pairings {
             customer,
             ask,
         } = invitee;
-        let is_company = about::is_companys(tx)?;
+        let is_company = subject::is_company(tx)?;
         if customer.is_some() && !is_company {
             return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
         }
@@ -83,7 +83,7 @@ impl Pairings {
         }
         let customer = customer
             .as_deref()
-            .map(normalised)
+            .map(normalise_label)
             .filter(|customer| !customer.is_empty());
 
         let (open_max, begun_max) = if is_company {
@@ -91,8 +91,8 @@ impl Pairings {
         } else {
             (INVITATIONS_MAX, PENDING_MAX)
         };
-        if self.shelf.count_open(tx.wall()) >= open_max
-            || self.pairings.count(Load::Inviting) >= begun_max
+        if self.invitations.count_open(tx.wall()) >= open_max
+            || self.pairings.count(PairingQuota::Inviting) >= begun_max
         {
             return Err(Refusal::TooManyOpen {
                 most: open_max as u64,
@@ -100,7 +100,7 @@ impl Pairings {
             .into());
         }
 
-        let (ways, entrance) = Entrance::ways_at(tx, addresses, accesses)?;
+        let (ways, entrance) = InvitationBoxes::prepare_ways_at(tx, addresses, accesses)?;
         if ways.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }
@@ -108,9 +108,9 @@ impl Pairings {
         let secrets = BundleSecrets::generate(tx.rng);
         let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
         let expires = Timestamp::from_millis(expires_s * 1_000);
-        let invitation = Invitation::named(secrets.bundle().hash(), ways, expires_s, tx.rng)
+        let invitation = Invitation::new_named(secrets.bundle().hash(), ways, expires_s, tx.rng)
             .map_err(|_| Refusal::NoAddress {})?;
-        let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
+        let id = invitation_index::id_for(tx, &invitation.name().expect("it was made with one"))?;
 
         let row = InvitationRow {
             state: InvitationState::Open,
@@ -121,10 +121,10 @@ impl Pairings {
             customer,
             ask,
             relationship: None,
-            awaited: None,
+            awaited_seller: None,
         };
         tx.put(&Key::invitation(id), &row);
-        self.shelf.add(id, expires);
+        self.invitations.add(id, expires);
         if let Some(entrance) = entrance {
             self.entrances.open(tx, id, &entrance, expires);
         }
@@ -132,7 +132,7 @@ impl Pairings {
     }
 
     /// Answers a request on the pairing channel. `None` refuses it without an answer.
-    pub fn request(
+    pub fn on_request(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
@@ -140,16 +140,16 @@ impl Pairings {
         profile: &Profile,
     ) -> StepResult<Option<PairAnswer>> {
         match request {
-            PairRequest::First { noise } => self.first(tx, link, None, &noise),
-            PairRequest::Named { name, noise } => self.first(tx, link, Some(name), &noise),
+            PairRequest::First { noise } => self.on_first(tx, link, None, &noise),
+            PairRequest::Named { name, noise } => self.on_first(tx, link, Some(name), &noise),
             PairRequest::Fetch { code, receiver } => {
-                let fetch = Fetch {
+                let fetch = FetchRequest {
                     code,
                     receiver: &receiver,
                 };
-                Ok(self.issue(tx, link, &fetch)?)
+                Ok(self.on_fetch(tx, link, &fetch)?)
             }
-            PairRequest::Third { attempt, noise } => match self.attempt(link, attempt) {
+            PairRequest::Third { attempt, noise } => match self.find_by_attempt(link, attempt) {
                 Some(id) => self.on_third(tx, id, &noise),
                 None => Ok(Some(PairAnswer::Failed)),
             },
@@ -157,7 +157,7 @@ impl Pairings {
                 attempt,
                 noise,
                 profile: sealed_profile,
-            } => match self.attempt(link, attempt) {
+            } => match self.find_by_attempt(link, attempt) {
                 Some(id) => self.on_fifth(tx, id, link, &noise, &sealed_profile, profile),
                 None => Ok(Some(PairAnswer::Failed)),
             },
@@ -177,10 +177,10 @@ impl Pairings {
     ) -> StepResult<Option<PairAnswer>> {
         let pairing = self.pairings.get_mut(id).expect("found by its attempt");
         let Handshake::InviterAwaitsThird(state) = pairing.take_handshake() else {
-            return self.broken(tx, id);
+            return self.fail_handshake(tx, id);
         };
         let Ok((next, noise)) = state.on_third(noise, tx.rng) else {
-            return self.broken(tx, id);
+            return self.fail_handshake(tx, id);
         };
 
         pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
@@ -201,37 +201,37 @@ impl Pairings {
     ) -> StepResult<Option<PairAnswer>> {
         let pairing = self.pairings.get_mut(id).expect("found by its attempt");
         let Handshake::InviterAwaitsFifth(state) = pairing.take_handshake() else {
-            return self.broken(tx, id);
+            return self.fail_handshake(tx, id);
         };
         let Ok(paired) = state.on_fifth(noise) else {
-            return self.broken(tx, id);
+            return self.fail_handshake(tx, id);
         };
 
-        let (keys, rest) = take_keys(paired);
+        let (keys, rest) = derive_keys(paired);
         let Ok(scanner) = open_profile(
             &keys.profile_key,
             &rest.transcript,
             Role::Scanner,
             sealed_profile,
         ) else {
-            return self.broken(tx, id);
+            return self.fail_handshake(tx, id);
         };
-        if !by_offer::admits(tx, id, &rest.transcript, &scanner)? {
-            return self.broken(tx, id);
+        if !by_offer::admits_scanner(tx, id, &rest.transcript, &scanner)? {
+            return self.fail_handshake(tx, id);
         }
-        if pairing.code.is_some() && !self.counter.finishes(tx, link)? {
-            return self.broken(tx, id);
+        if pairing.code.is_some() && !self.counter.admit_handshake(tx, link)? {
+            return self.fail_handshake(tx, id);
         }
 
         let (their_profile, _) = &scanner;
         let is_public = any_is_open_to_all(&our_profile.addresses)
             || any_is_open_to_all(&their_profile.addresses);
         let boxes = pairing.plan_boxes(tx, is_public)?;
-        let proof = domain::proof(tx, &rest.transcript, Role::Inviter)?;
-        let encoded = Extras::of(pairing.account.as_ref())
-            .with_some(boxes)
-            .with_some(proof)
-            .behind(our_profile.encode());
+        let proof = domain::sign_proof(tx, &rest.transcript, Role::Inviter)?;
+        let encoded = Extras::from_option(pairing.account.as_ref())
+            .with_optional(boxes)
+            .with_optional(proof)
+            .append_to(our_profile.encode());
         let sealed = seal_profile(
             &keys.profile_key,
             &rest.transcript,
@@ -240,15 +240,15 @@ impl Pairings {
             tx,
         );
 
-        self.compare(tx, id, keys, rest, scanner)?;
+        self.begin_comparing(tx, id, keys, rest, scanner)?;
         Ok(Some(PairAnswer::Done { profile: sealed }))
     }
 
     /// Ends the pairing on this link that the other side has declined, if there is one.
-    fn on_declined(&mut self, tx: &mut Tx<'_>, link: Link, attempt: Attempt) -> StoreResult<()> {
+    fn on_declined(&mut self, tx: &mut Tx<'_>, link: Link, attempt: AttemptId) -> StoreResult<()> {
         let declined = self
             .pairings
-            .over(link)
+            .on_link(link)
             .find(|(_, pairing)| pairing.is_declined_by(attempt));
         let Some((id, pairing)) = declined else {
             return Ok(());
@@ -262,27 +262,31 @@ impl Pairings {
             PairingStage::Waiting if is_nearly_due => Refusal::PairingTimedOut {},
             _ => Refusal::OtherDeclined {},
         };
-        self.broken_off(tx, id)?;
+        self.erase_if_declined_late(tx, id)?;
         self.abandon(tx, id, reason)
     }
 
     /// The pairing that runs over this link under this attempt.
-    pub(super) fn attempt(&self, link: Link, attempt: Attempt) -> Option<InvitationId> {
+    pub(super) fn find_by_attempt(&self, link: Link, attempt: AttemptId) -> Option<InvitationId> {
         self.pairings
-            .over(link)
+            .on_link(link)
             .find(|(_, pairing)| pairing.attempt == Some(attempt))
             .map(|(id, _)| id)
     }
 
     /// Fails a handshake and erases its pending relationship, which could otherwise become paired
     /// after our person saw the failure.
-    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<Option<PairAnswer>> {
+    fn fail_handshake(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> StepResult<Option<PairAnswer>> {
         self.abandon(tx, id, Refusal::PairingFailed {})?;
         Ok(Some(PairAnswer::Failed))
     }
 
     /// Handles the first message. This is the only place where an invitation is used up.
-    fn first(
+    fn on_first(
         &mut self,
         tx: &mut Tx<'_>,
         link: Link,
@@ -290,7 +294,7 @@ impl Pairings {
         noise: &[u8],
     ) -> StepResult<Option<PairAnswer>> {
         let named_id = match &name {
-            Some(name) => Some(shelf::id_for(tx, name)?),
+            Some(name) => Some(invitation_index::id_for(tx, name)?),
             None => None,
         };
         // The counter has limited this attempt already, so a flood of first messages must not hold
@@ -304,51 +308,51 @@ impl Pairings {
                     secrets,
                     invitation,
                 } => {
-                    return self.second(tx, (id, link), &invitation, *secrets, noise);
+                    return self.answer_first(tx, (id, link), &invitation, *secrets, noise);
                 }
                 other => pairing.handshake = other,
             }
         }
 
-        if !self.is_in_pace(link, tx.now.running) {
+        if !self.admit_first_message(link, tx.now.running) {
             return Ok(None);
         }
 
         let found = match name {
-            Some(name) => match shelf::stored(tx, &name)? {
-                Some(id) => shelf::fits(tx, id, noise)?,
+            Some(name) => match invitation_index::find_id_by_name(tx, &name)? {
+                Some(id) => invitation_index::match_first_message(tx, id, noise)?,
                 None => None,
             },
-            None => self.shelf.search(tx, noise)?,
+            None => self.invitations.search(tx, noise)?,
         };
         let Some((id, mut row, invitation)) = found else {
             return Ok(None);
         };
         if row.state == InvitationState::Used {
-            self.recall(tx, id)?.others_tried += 1;
+            self.get_or_load(tx, id)?.others_tried += 1;
             return Ok(Some(PairAnswer::Used));
         }
         if row.state == InvitationState::Cancelled || row.expires <= tx.wall() {
             return Ok(Some(PairAnswer::Expired));
         }
 
-        self.recall(tx, id)?.ask = row.ask.take();
+        self.get_or_load(tx, id)?.ask = row.ask.take();
         let secrets = BundleSecrets::from_bytes(&row.secrets);
-        by_offer::note_used(tx, &row);
+        by_offer::schedule_wish_check(tx, &row);
         row.state = InvitationState::Used;
         row.secrets.clear();
         tx.put(&Key::invitation(id), &row);
-        self.shelf.spend(id, row.expires);
-        self.entrances.spend(id);
+        self.invitations.mark_spent(id, row.expires);
+        self.entrances.mark_spent(id);
 
         let Ok(secrets) = secrets else {
-            return self.broken(tx, id);
+            return self.fail_handshake(tx, id);
         };
-        self.second(tx, (id, link), &invitation, secrets, noise)
+        self.answer_first(tx, (id, link), &invitation, secrets, noise)
     }
 
     /// Begins the attempt of a genuine first message, and answers it.
-    fn second(
+    fn answer_first(
         &mut self,
         tx: &mut Tx<'_>,
         (id, link): (InvitationId, Link),
@@ -372,7 +376,7 @@ impl Pairings {
                 pairing.handshake = Handshake::InviterAwaitsThird(Box::new(state));
                 Ok(Some(PairAnswer::Second { attempt, noise }))
             }
-            Err(_) => self.broken(tx, id),
+            Err(_) => self.fail_handshake(tx, id),
         }
     }
 
@@ -390,13 +394,13 @@ impl Pairings {
         row.secrets.clear();
         row.ask = None;
         tx.put(&key, &row);
-        self.shelf.spend(id, row.expires);
-        self.entrances.spend(id);
+        self.invitations.mark_spent(id, row.expires);
+        self.entrances.mark_spent(id);
         Ok(true)
     }
 
     /// All invitations that are known.
-    pub fn invitations(&self, tx: &Tx<'_>) -> StoreResult<Vec<InvitationView>> {
+    pub fn list_invitations(&self, tx: &Tx<'_>) -> StoreResult<Vec<InvitationView>> {
         let mut views = Vec::new();
         for (key, row) in tx.scan_all::<InvitationRow>(&Key::table(Table::Invitations))? {
             let state = match row.state {

@@ -12,14 +12,14 @@ use crate::{
 /// The next dial of a scanner, and the link that it gives up.
 pub(crate) struct Redial {
     pub(crate) pairing: InvitationId,
-    pub(crate) former: Option<Link>,
+    pub(crate) old_link: Option<Link>,
     pub(crate) addresses: Vec<String>,
 }
 
 impl Pairings {
     /// Handles a failed dial or request. A pairing that has not shown its words yet ends, unless a
     /// try is left.
-    pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
+    pub fn on_unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
         let Some(pairing) = self.pairings.get_mut(id) else {
             return;
         };
@@ -28,18 +28,21 @@ impl Pairings {
         }
 
         let running = tx.now.running;
-        let next_addresses = pairing.tries.as_mut().and_then(|tries| tries.next(running));
+        let next_addresses = pairing
+            .tries
+            .as_mut()
+            .and_then(|tries| tries.take_next_dial(running));
         let (Some(addresses), Some(tries)) = (next_addresses, &pairing.tries) else {
-            let reason = pairing.silence();
+            let reason = pairing.unanswered_refusal();
             return self.end(tx, id, reason);
         };
 
         pairing.handshake = Handshake::ScannerDialsCounter(Box::new(tries.code.clone()));
-        pairing.deadline = running + tries.patience(running);
+        pairing.deadline = running + tries.timeout(running);
         pairing.attempt = None;
         self.redials.push(Redial {
             pairing: id,
-            former: pairing.link.take(),
+            old_link: pairing.link.take(),
             addresses,
         });
         // A late answer to the previous try must not be taken for this one's.
@@ -48,7 +51,7 @@ impl Pairings {
 
     /// Handles an unsigned refusal of a counter code, which another node may not give. Returns
     /// `false` if this pairing has no further tries.
-    pub(crate) fn turned_away(
+    pub(crate) fn retry_after_refusal(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
@@ -65,7 +68,7 @@ impl Pairings {
             tries.refusal = Some(refusal);
         }
 
-        self.unanswered(tx, id);
+        self.on_unanswered(tx, id);
         true
     }
 

@@ -8,10 +8,11 @@ use allod_crypto::{
 use super::{
     Pairings, STEP_DEADLINE,
     code::CodeRow,
-    invitation::{Scanned, read_invitation},
-    open_profile, seal_profile, shelf,
-    state::{Handshake, Load, Pairing, take_keys},
-    tries::Tries,
+    invitation::{Scanned, parse_scanned},
+    invitation_index, open_profile,
+    retries::Retries,
+    seal_profile,
+    state::{Handshake, Pairing, PairingQuota, derive_keys},
 };
 use crate::{
     model::{
@@ -23,7 +24,7 @@ use crate::{
     },
     peer::{
         arrival::Arrival, domain, platform::Platform, relationship::Relationship,
-        unrecognised::Denied,
+        unrecognised::UnrecognisedRow,
     },
     step::{
         command::PeerState,
@@ -33,17 +34,17 @@ use crate::{
     },
     wire::{
         body::Profile,
-        counter::fetched,
+        counter::open_fetch_answer,
         extras::Extras,
         pair::{PairAnswer, PairRequest},
     },
 };
 
 /// The request to send next, and the link to send it over.
-type Next = Option<(Link, PairRequest)>;
+type NextRequest = Option<(Link, PairRequest)>;
 
 /// The state in which a scanner starts the handshake of this invitation, with fresh keys.
-fn about_to_begin(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
+fn handshake_for_invitation(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
     Handshake::ScannerDials {
         secrets: Box::new(BundleSecrets::generate(tx.rng)),
         invitation: Box::new(invitation),
@@ -51,9 +52,9 @@ fn about_to_begin(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
 }
 
 /// The state in which a scanner dials the maker of the invitation or code in this text.
-fn about_to_dial(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
-    Ok(match read_invitation(text)? {
-        Scanned::Invitation(invitation) => about_to_begin(tx, invitation),
+fn handshake_for_text(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
+    Ok(match parse_scanned(text)? {
+        Scanned::Invitation(invitation) => handshake_for_invitation(tx, invitation),
         Scanned::Code(code) => Handshake::ScannerDialsCounter(Box::new(code)),
     })
 }
@@ -61,7 +62,7 @@ fn about_to_dial(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
 /// Refuses an invitation that is our own or has expired.
 fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     if let Some(name) = invitation.name()
-        && shelf::stored(tx, &name)?.is_some()
+        && invitation_index::find_id_by_name(tx, &name)?.is_some()
     {
         return Err(Refusal::InvitationOwn {}.into());
     }
@@ -76,15 +77,15 @@ fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
 /// petname is requested or the company says that it does not know us. Erases what an earlier scan
 /// left if our person never confirmed it.
 fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> StepResult<()> {
-    if CodeRow::named(tx, &code.name())?.is_some() {
+    if CodeRow::find_by_name(tx, &code.name())?.is_some() {
         return Err(Refusal::InvitationOwn {}.into());
     }
 
-    for id in Arrival::scanned(tx, &code.name())? {
+    for id in Arrival::peers_from_code(tx, &code.name())? {
         let peer = Relationship::load(tx, id)?;
         match peer.state {
             PeerState::Closed => {}
-            _ if Denied::of(tx, id)?.is_some() => {}
+            _ if UnrecognisedRow::load(tx, id)?.is_some() => {}
             PeerState::Pending if !peer.confirmed_here => peer.erase(tx)?,
             _ if petname.is_some_and(|requested| requested != peer.petname) => {}
             PeerState::Pending => {
@@ -114,13 +115,13 @@ fn answer_fourth(
         return Ok(None);
     };
 
-    let (keys, rest) = take_keys(paired);
-    let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
+    let (keys, rest) = derive_keys(paired);
+    let proof = domain::sign_proof(tx, &rest.transcript, Role::Scanner)?;
     let is_public = pairing.is_inviter_public || any_is_open_to_all(&our_profile.addresses);
     let boxes = pairing.plan_boxes(tx, is_public)?;
-    let encoded = Extras::of(proof.as_ref())
-        .with_some(boxes)
-        .behind(our_profile.encode());
+    let encoded = Extras::from_option(proof.as_ref())
+        .with_optional(boxes)
+        .append_to(our_profile.encode());
     let profile = seal_profile(
         &keys.profile_key,
         &rest.transcript,
@@ -154,23 +155,23 @@ impl Pairings {
         petname: Option<String>,
         connected_at: impl FnOnce(&Tx<'_>, &[String]) -> StoreResult<Option<String>>,
     ) -> StepResult<(InvitationId, Scanned, Vec<String>)> {
-        let scanned = read_invitation(text)?;
+        let scanned = parse_scanned(text)?;
         match &scanned {
             Scanned::Invitation(invitation) => check_invitation(tx, invitation)?,
             Scanned::Code(code) => check_code(tx, code, petname.as_deref())?,
         }
 
-        if self.pairings.count(Load::Scanning) >= PENDING_MAX {
+        if self.pairings.count(PairingQuota::Scanning) >= PENDING_MAX {
             return Err(Refusal::TooManyOpen {
                 most: PENDING_MAX as u64,
             }
             .into());
         }
 
-        let platform = Platform::of(tx)?;
+        let platform = Platform::load(tx)?;
         let mut addresses = scanned.addresses_for(platform);
         let id = InvitationId::random(tx.rng);
-        let id = shared::of_this_shard(tx, id)?;
+        let id = shared::with_shard_byte(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
 
         // A different petname means that this is another node at the same address.
@@ -178,9 +179,9 @@ impl Pairings {
         if petname.is_none() || petname == connected_peer {
             pairing.connected_as = connected_peer;
         }
-        pairing.wished_petname = petname;
-        pairing.named_boxes = scanned.boxes(platform);
-        pairing.markets = scanned.markets(platform);
+        pairing.requested_petname = petname;
+        pairing.named_boxes = scanned.boxes_for(platform);
+        pairing.markets = scanned.markets_for(platform);
         pairing.is_inviter_public = any_is_open_to_all(&addresses);
         if let Scanned::Code(code) = &scanned {
             // A code is not used up, so its company need not learn of this. One with a box has
@@ -193,16 +194,16 @@ impl Pairings {
 
             pairing.code = Some(code.name());
             if platform == Platform::Computer {
-                let (tries, first_addresses) = Tries::new(code, id.as_bytes()[0], tx.now.running);
+                let (tries, first_addresses) = Retries::new(code, id.as_bytes()[0], tx.now.running);
                 pairing.tries = Some(Box::new(tries));
                 addresses = first_addresses;
             }
         }
 
         let text = Zeroizing::new(scanned.to_text());
-        pairing.handshake = about_to_dial(tx, &text)?;
+        pairing.handshake = handshake_for_text(tx, &text)?;
         if !pairing.markets.is_empty() {
-            pairing.fallback = Some(text);
+            pairing.fallback_text = Some(text);
         }
         self.pairings.insert(id, pairing);
         Ok((id, scanned, addresses))
@@ -210,7 +211,7 @@ impl Pairings {
 
     /// Starts over if a stranger answered at one of the addresses, as happens with private ones.
     /// Returns the stranger's link, and what was scanned, whose boxes are to be dialled.
-    pub(crate) fn fall_back(
+    pub(crate) fn fall_back_to_boxes(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
@@ -218,28 +219,33 @@ impl Pairings {
         let Some(pairing) = self.pairings.get_mut(id) else {
             return Ok(None);
         };
-        if !pairing.is_under_way() {
+        if !pairing.is_in_progress() {
             return Ok(None);
         }
-        let (Some(link), Some(text)) = (pairing.link, pairing.fallback.take()) else {
+        let (Some(link), Some(text)) = (pairing.link, pairing.fallback_text.take()) else {
             return Ok(None);
         };
 
-        pairing.handshake = about_to_dial(tx, &text)?;
+        pairing.handshake = handshake_for_text(tx, &text)?;
         pairing.link = None;
         pairing.deadline = tx.now.running + STEP_DEADLINE;
-        Ok(Some((link, read_invitation(&text)?)))
+        Ok(Some((link, parse_scanned(&text)?)))
     }
 
     /// Returns the first message, once the inviter's node is connected.
-    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> StepResult<Next> {
+    pub fn on_connected(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        link: Link,
+    ) -> StepResult<NextRequest> {
         let Some(pairing) = self.pairings.get_mut(id) else {
             return Ok(None);
         };
 
         if link.is_through_market() {
             // The addresses did not lead to it, so they say nothing about who it is.
-            pairing.fallback = None;
+            pairing.fallback_text = None;
             pairing.tries = None;
             pairing.connected_as = None;
         }
@@ -265,7 +271,7 @@ impl Pairings {
             Handshake::ScannerDialsCounter(code) => {
                 pairing.link = Some(link);
                 let timeout = match &mut pairing.tries {
-                    Some(tries) => tries.connected(tx.now.running),
+                    Some(tries) => tries.on_connected(tx.now.running),
                     None => STEP_DEADLINE,
                 };
                 pairing.deadline = tx.now.running + timeout;
@@ -286,13 +292,13 @@ impl Pairings {
     }
 
     /// Handles the inviter's answer, and returns the next request.
-    pub fn answered(
+    pub fn on_answer(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
         answer: PairAnswer,
         profile: &Profile,
-    ) -> StepResult<Next> {
+    ) -> StepResult<NextRequest> {
         let Some(pairing) = self.pairings.get_mut(id) else {
             return Ok(None);
         };
@@ -301,13 +307,13 @@ impl Pairings {
         };
 
         pairing.deadline = tx.now.running + STEP_DEADLINE;
-        pairing.fallback = None;
+        pairing.fallback_text = None;
         match (pairing.take_handshake(), answer) {
             (Handshake::ScannerAwaitsInvitation { code, secret }, answer) => {
-                match fetched(&code, *secret, &answer) {
+                match open_fetch_answer(&code, *secret, &answer) {
                     Ok(invitation) => {
-                        pairing.handshake = about_to_begin(tx, invitation);
-                        self.dialled(tx, id, link)
+                        pairing.handshake = handshake_for_invitation(tx, invitation);
+                        self.on_connected(tx, id, link)
                     }
                     Err(reason) => self.fail(tx, id, reason),
                 }
@@ -339,7 +345,7 @@ impl Pairings {
                 else {
                     return self.fail(tx, id, Refusal::PairingFailed {});
                 };
-                self.compare(tx, id, *keys, *rest, inviter)?;
+                self.begin_comparing(tx, id, *keys, *rest, inviter)?;
                 Ok(None)
             }
             (_, PairAnswer::Used) => self.fail(tx, id, Refusal::InvitationUsed {}),
@@ -351,7 +357,12 @@ impl Pairings {
     }
 
     /// Ends the pairing, which leaves nothing to send.
-    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, reason: Refusal) -> StepResult<Next> {
+    fn fail(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        reason: Refusal,
+    ) -> StepResult<NextRequest> {
         self.end(tx, id, reason);
         Ok(None)
     }

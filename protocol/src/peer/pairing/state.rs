@@ -10,7 +10,7 @@ use allod_crypto::{
     },
 };
 
-use super::tries::Tries;
+use super::retries::Retries;
 use crate::{
     model::{
         id::{InvitationId, Link, RelationshipId},
@@ -19,7 +19,7 @@ use crate::{
     },
     peer::{
         arrival::PlannedAsk,
-        boxes::{self, Boxes, Usage},
+        boxes::{self, BoxNeed, RelationshipBoxes},
         markets,
     },
     step::{
@@ -30,7 +30,7 @@ use crate::{
     },
     wire::{
         extras::{Account, BoxList},
-        pair::{Attempt, PairRequest},
+        pair::{AttemptId, PairRequest},
     },
 };
 
@@ -56,7 +56,7 @@ pub(super) enum Handshake {
     ScannerAwaitsFourth(Box<ScannerAwaitsFourth>),
     ScannerAwaitsDone {
         keys: Box<KeySchedule>,
-        rest: Box<PairedRest>,
+        rest: Box<FinishedHandshake>,
     },
     /// The handshake has not begun, or is over.
     Idle,
@@ -68,16 +68,16 @@ pub(super) struct Pairing {
     pub(super) role: Role,
     pub(super) handshake: Handshake,
     /// The id that the inviter drew when the first message came.
-    pub(super) attempt: Option<Attempt>,
+    pub(super) attempt: Option<AttemptId>,
     /// What stands for the attempt in our `Declined` and in theirs, once both sides have keys.
-    pub(super) decline_tags: Option<[Attempt; 2]>,
+    pub(super) decline_tags: Option<[AttemptId; 2]>,
     pub(super) link: Option<Link>,
     /// The pending relationship, once the handshake is finished.
     pub(super) relationship: Option<RelationshipId>,
     /// The petname of that relationship.
-    pub(super) peer: Option<String>,
+    pub(super) petname: Option<String>,
     /// The petname that our person typed for the new peer.
-    pub(super) wished_petname: Option<String>,
+    pub(super) requested_petname: Option<String>,
     /// Our name for the inviter, if we are already connected with it.
     pub(super) connected_as: Option<String>,
     pub(super) account: Option<Account>,
@@ -93,18 +93,18 @@ pub(super) struct Pairing {
     /// What we scanned names an address that everybody can dial.
     pub(super) is_inviter_public: bool,
     /// The text that we scanned, until its boxes have had their turn or its maker has answered.
-    pub(super) fallback: Option<Zeroizing<String>>,
+    pub(super) fallback_text: Option<Zeroizing<String>>,
     /// What a scanner of a counter code has left to try.
-    pub(super) tries: Option<Box<Tries>>,
+    pub(super) tries: Option<Box<Retries>>,
     /// The boxes that our profile listed, until the relationship's row holds them.
-    pub(super) boxes: Boxes,
+    pub(super) boxes: RelationshipBoxes,
     /// The seed that gave them.
     pub(super) live_seed: Option<StoredKey>,
     /// Whether a choice of an offer began it.
     pub(super) by_offer: bool,
     pub(super) sas: Option<Sas>,
     /// Why it ended.
-    pub(super) ended: Option<Refusal>,
+    pub(super) end_reason: Option<Refusal>,
     /// How many further attempts were made with the same invitation.
     pub(super) others_tried: u64,
     /// When it ends by itself, on the monotonic clock.
@@ -115,13 +115,13 @@ pub(super) struct Pairing {
 
 /// The limit towards which a pairing counts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Load {
+pub(super) enum PairingQuota {
     /// We scanned.
     Scanning,
     /// Somebody used an invitation that our side made.
     Inviting,
     /// It is over, has not begun, or was admitted by the counter's own limits.
-    Free,
+    Uncounted,
 }
 
 impl Pairing {
@@ -134,8 +134,8 @@ impl Pairing {
             decline_tags: None,
             link: None,
             relationship: None,
-            peer: None,
-            wished_petname: None,
+            petname: None,
+            requested_petname: None,
             connected_as: None,
             account: None,
             customer: None,
@@ -144,13 +144,13 @@ impl Pairing {
             markets: Vec::new(),
             named_boxes: Vec::new(),
             is_inviter_public: false,
-            fallback: None,
+            fallback_text: None,
             tries: None,
-            boxes: Boxes::default(),
+            boxes: RelationshipBoxes::default(),
             live_seed: None,
             by_offer: false,
             sas: None,
-            ended: None,
+            end_reason: None,
             others_tried: 0,
             deadline,
             watchers: Vec::new(),
@@ -169,7 +169,7 @@ impl Pairing {
         tx: &mut Tx<'_>,
         is_public: bool,
     ) -> StoreResult<Option<BoxList>> {
-        let our_markets = markets::ours(tx)?;
+        let our_markets = markets::load_ours(tx)?;
         // Only the side on which a person saw these markets uses them: who scanned a code, or
         // who chose an offer.
         let person_saw_markets = match self.role {
@@ -177,19 +177,21 @@ impl Pairing {
             Role::Inviter => self.by_offer,
         };
         if person_saw_markets {
-            self.boxes.allow(&self.markets);
+            self.boxes.allow_markets(&self.markets);
         }
         if !is_public || self.link.is_some_and(Link::is_through_market) {
-            self.boxes.need(&our_markets);
+            self.boxes.mark_needed(&our_markets);
         }
 
-        self.boxes.place(&our_markets, Usage::Open);
+        self.boxes.update_own_markets(&our_markets, BoxNeed::Open);
         let live_seed = self.live_seed.insert(StoredKey::random(tx.rng));
-        Ok(self.boxes.list(&boxes::seed(live_seed.bytes())))
+        Ok(self
+            .boxes
+            .to_box_list(&boxes::derive_seed(live_seed.bytes())))
     }
 
     /// The request that tells the other side that this pairing is off, and its link.
-    pub(super) fn decline(&self) -> Option<(Link, PairRequest)> {
+    pub(super) fn decline_request(&self) -> Option<(Link, PairRequest)> {
         let attempt = match self.decline_tags {
             Some([our_tag, _]) => our_tag,
             None => self.attempt?,
@@ -199,7 +201,7 @@ impl Pairing {
 
     /// Whether a `Declined` ends it. Whoever carries the messages knows the attempt. That is enough
     /// only until our side has confirmed, since the other side may be paired from then on.
-    pub(super) fn is_declined_by(&self, named: Attempt) -> bool {
+    pub(super) fn is_declined_by(&self, named: AttemptId) -> bool {
         let has_peer_tag = self
             .decline_tags
             .is_some_and(|[_, peer_tag]| allod_crypto::ct_eq(&peer_tag, &named));
@@ -207,12 +209,12 @@ impl Pairing {
         has_peer_tag || (attempt_suffices && self.attempt == Some(named))
     }
 
-    pub(super) fn is_under_way(&self) -> bool {
+    pub(super) fn is_in_progress(&self) -> bool {
         !matches!(self.stage, PairingStage::Paired | PairingStage::Ended)
     }
 
     /// Why it ends if the other side does not answer.
-    pub(super) fn silence(&self) -> Refusal {
+    pub(super) fn unanswered_refusal(&self) -> Refusal {
         if let Some(tries) = &self.tries
             && let Some(refusal) = &tries.refusal
         {
@@ -225,12 +227,14 @@ impl Pairing {
     }
 
     /// The limit towards which it counts now.
-    pub(super) fn load(&self) -> Load {
+    pub(super) fn quota(&self) -> PairingQuota {
         match self.role {
-            _ if !self.is_under_way() => Load::Free,
-            Role::Scanner => Load::Scanning,
-            Role::Inviter if self.attempt.is_some() && self.code.is_none() => Load::Inviting,
-            Role::Inviter => Load::Free,
+            _ if !self.is_in_progress() => PairingQuota::Uncounted,
+            Role::Scanner => PairingQuota::Scanning,
+            Role::Inviter if self.attempt.is_some() && self.code.is_none() => {
+                PairingQuota::Inviting
+            }
+            Role::Inviter => PairingQuota::Uncounted,
         }
     }
 
@@ -251,10 +255,10 @@ impl Pairing {
         PairingView {
             id,
             stage: self.stage,
-            peer: self.peer.clone(),
+            peer: self.petname.clone(),
             words: words.unwrap_or_default(),
             emoji: emoji.unwrap_or_default(),
-            ended: self.ended.clone(),
+            ended: self.end_reason.clone(),
             others_tried: self.others_tried,
             person,
             customer,
@@ -266,7 +270,7 @@ impl Pairing {
 }
 
 /// What is left of a finished handshake once its secret was turned into keys.
-pub(super) struct PairedRest {
+pub(super) struct FinishedHandshake {
     pub(super) role: Role,
     pub(super) signing: allod_crypto::SigningIdentity,
     pub(super) agreement: allod_crypto::AgreementIdentity,
@@ -278,18 +282,18 @@ pub(super) struct PairedRest {
 
 /// Derives the keys from a finished handshake's secret, and returns them with the rest of its
 /// result.
-pub(super) fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
+pub(super) fn derive_keys(paired: Paired) -> (KeySchedule, FinishedHandshake) {
     let Paired {
-        rs,
+        secret: rs,
         role,
-        my,
+        my_keys: my,
         my_bundle,
         their_bundle,
         sas,
         transcript,
     } = paired;
 
-    let rest = PairedRest {
+    let rest = FinishedHandshake {
         role,
         signing: my.signing,
         agreement: my.agreement,
@@ -298,5 +302,5 @@ pub(super) fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
         sas,
         transcript,
     };
-    (rs.schedule(), rest)
+    (rs.into_key_schedule(), rest)
 }

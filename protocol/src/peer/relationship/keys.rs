@@ -16,10 +16,10 @@ pub(crate) struct ReservedKeys {
 }
 
 impl ReservedKeys {
-    pub(crate) fn of(keys: &allod_crypto::KeySchedule) -> Self {
+    pub(crate) fn from_schedule(keys: &allod_crypto::KeySchedule) -> Self {
         Self {
-            rights: StoredKey::keep(&keys.rights_key),
-            forward: StoredKey::keep(&keys.forward_key),
+            rights: StoredKey::from_key(&keys.rights_key),
+            forward: StoredKey::from_key(&keys.forward_key),
         }
     }
 }
@@ -57,11 +57,11 @@ impl KeySet {
 
 /// Our state in a key rotation.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Rekey {
+pub struct RekeyState {
     pub(crate) generation: u32,
     pub(crate) my_route: RouteId,
     /// The exact transcript so far, to which both sides bind the new secret.
-    pub(crate) said: Vec<u8>,
+    pub(crate) transcript: Vec<u8>,
     pub(crate) stage: RekeyStage,
 }
 

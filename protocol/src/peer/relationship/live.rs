@@ -9,7 +9,7 @@ use super::{Relationship, Side};
 use crate::{
     model::time::Timestamp,
     peer::boxes,
-    step::{command::Direction, effect::Serves, secret::StoredKey, tx::Tx},
+    step::{command::Direction, effect::BoxAudience, secret::StoredKey, tx::Tx},
     wire::{extras::LiveKey, recall::RecallBinding},
 };
 
@@ -17,22 +17,22 @@ impl Relationship {
     /// Draws a new live seed. The boxes of the new seed are not opened here.
     pub(crate) fn renew_live_seed(&mut self, rng: &mut dyn CryptoRng) {
         if self.live_seed.replace(StoredKey::random(rng)).is_none() {
-            self.legacy_boxes.clone_from(&self.boxes.own);
+            self.legacy_boxes.clone_from(&self.boxes.own_markets);
         }
-        self.opened_at.clear();
-        self.boxes.is_untold = true;
+        self.opened_markets.clear();
+        self.boxes.needs_announcing = true;
     }
 
     /// Replaces the keys of a relationship that an earlier release made, since its backups held
     /// them all.
-    pub(crate) fn leave_legacy_keys(&mut self, tx: &mut Tx<'_>) {
+    pub(crate) fn replace_legacy_keys(&mut self, tx: &mut Tx<'_>) {
         self.renew_live_seed(tx.rng);
-        boxes::shift(
+        boxes::move_boxes(
             tx,
             &self.box_seed(),
-            Serves::Peer(self.id),
+            BoxAudience::Peer(self.id),
             &[],
-            &self.boxes.own,
+            &self.boxes.own_markets,
         );
         self.make_rekey_due();
         self.save(tx);
@@ -48,7 +48,7 @@ impl Relationship {
     }
 
     /// Replaces every key that a restore does not need with random bytes, on the way into a backup.
-    pub(crate) fn blank_live_keys(&mut self, rng: &mut dyn CryptoRng) {
+    pub(crate) fn scramble_live_keys(&mut self, rng: &mut dyn CryptoRng) {
         for set in &mut self.key_sets {
             set.psk = StoredKey::random(rng);
         }
@@ -57,7 +57,7 @@ impl Relationship {
         self.rekey_key = StoredKey::random(rng);
         self.hint_key = StoredKey::random(rng);
         self.reserved_keys = None;
-        self.former_forward = None;
+        self.former_forward_key = None;
         if self.live_seed.is_some() {
             self.live_seed = Some(StoredKey::random(rng));
         }
@@ -74,17 +74,17 @@ impl Relationship {
     pub(crate) fn box_seed(&self) -> SecretKey {
         // A relationship of an earlier release has no live seed yet.
         let seed = self.live_seed.as_ref().unwrap_or(&self.signing_seed);
-        boxes::seed(seed.bytes())
+        boxes::derive_seed(seed.bytes())
     }
 
     /// The seed of the boxes that an earlier release opened.
     pub(crate) fn legacy_box_seed(&self) -> SecretKey {
-        boxes::seed(self.signing_seed.bytes())
+        boxes::derive_seed(self.signing_seed.bytes())
     }
 
     /// Our live key. A relationship of an earlier release has none until the next contact with its
     /// peer.
-    pub(crate) fn live_signing(&self) -> Option<SigningIdentity> {
+    pub(crate) fn live_identity(&self) -> Option<SigningIdentity> {
         let seed = self.live_seed.as_ref()?.key().derive(b"allod/live-key/1");
         Some(SigningIdentity::from_bytes(seed.expose()))
     }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::{
     engine::fixtures::Ours,
-    peer::petname::{free_petname, unadorned},
+    peer::petname::{find_free_petname, strip_badges},
     step::{
         command::{self},
         tx::StepError,
@@ -22,23 +22,23 @@ fn who_calls_himself_like_a_known_peer_gets_another_name_also_with_letters_that_
         "\u{202d}shop",
     ] {
         assert_eq!(
-            ours.sees(|tx| free_petname(tx, wished).unwrap()),
+            ours.sees(|tx| find_free_petname(tx, wished).unwrap()),
             "shop-2",
             "{wished:?}"
         );
     }
     assert_eq!(
-        ours.sees(|tx| free_petname(tx, "shop 2").unwrap()),
+        ours.sees(|tx| find_free_petname(tx, "shop 2").unwrap()),
         "shop 2"
     );
     assert_eq!(
-        ours.sees(|tx| free_petname(tx, "--yes").unwrap()),
+        ours.sees(|tx| find_free_petname(tx, "--yes").unwrap()),
         "yes",
         "it would be an option"
     );
-    assert_eq!(ours.sees(|tx| free_petname(tx, "g").unwrap()), "g");
+    assert_eq!(ours.sees(|tx| find_free_petname(tx, "g").unwrap()), "g");
     assert!(
-        crate::peer::petname::is_own_name("g"),
+        crate::peer::petname::is_valid_node_name("g"),
         "the next of that name does not look like a grant"
     );
 }
@@ -47,7 +47,7 @@ fn who_calls_himself_like_a_known_peer_gets_another_name_also_with_letters_that_
 fn a_peer_is_found_by_its_name_and_by_an_id_that_no_other_name_changes() {
     let (mut ours, peers) = Ours::with(Side::Inviter, &["A", "shop"], PeerState::Paired);
     let named = |ours: &mut Ours, name: &str| {
-        ours.sees(|tx| Relationship::named(tx, name).map(|found| found.id))
+        ours.sees(|tx| Relationship::resolve(tx, name).map(|found| found.id))
     };
     let long = peers[1].ours.long();
     ours.does(command::Rename {
@@ -87,7 +87,7 @@ fn no_name_speaks_of_its_own_proof() {
         "My Bank (v\u{e9}rifi\u{e9})",
         "My\u{1f512}Bank",
     ] {
-        assert_eq!(unadorned(wished), "My Bank", "{wished}");
+        assert_eq!(strip_badges(wished), "My Bank", "{wished}");
     }
 
     for plain in [
@@ -96,17 +96,20 @@ fn no_name_speaks_of_its_own_proof() {
         "caf\u{e9}",
         "\u{672c}\u{5c4b}",
     ] {
-        assert_eq!(unadorned(plain), plain);
+        assert_eq!(strip_badges(plain), plain);
     }
-    assert_eq!(unadorned("My Bank (identity verified)"), "My Bank identity");
+    assert_eq!(
+        strip_badges("My Bank (identity verified)"),
+        "My Bank identity"
+    );
 
     let (mut ours, _) = Ours::with(Side::Inviter, &["My Bank"], PeerState::Paired);
     assert_eq!(
-        ours.sees(|tx| free_petname(tx, "My Bank (proven)").unwrap()),
+        ours.sees(|tx| find_free_petname(tx, "My Bank (proven)").unwrap()),
         "My Bank-2"
     );
     assert_eq!(
-        ours.sees(|tx| free_petname(tx, "\u{2714}").unwrap()),
+        ours.sees(|tx| find_free_petname(tx, "\u{2714}").unwrap()),
         "peer"
     );
 }
@@ -133,14 +136,17 @@ fn who_shows_two_histories_is_frozen_also_while_what_we_lend_is_suspended() {
 fn nothing_that_nobody_sees_tells_two_petnames_apart() {
     let unseen = "\u{ad}\u{34f}\u{61c}\u{180e}\u{200b}\u{200d}\u{200f}\u{202a}\u{202e}\u{2060}\u{2064}\u{2066}\u{2069}\u{206f}\u{feff}\u{e0020}";
     for character in unseen.chars() {
-        assert!(!is_petname(&format!("sh{character}op")), "{character:?}");
+        assert!(
+            !is_valid_petname(&format!("sh{character}op")),
+            "{character:?}"
+        );
     }
 }
 
 #[test]
 fn petnames_hold_no_slash_no_controls_and_do_not_look_like_ids() {
     for good in ["shop", "Mme Dupont", "café", "g", "go-shop"] {
-        assert!(is_petname(good), "{good}");
+        assert!(is_valid_petname(good), "{good}");
     }
     for bad in [
         "",
@@ -158,7 +164,7 @@ fn petnames_hold_no_slash_no_controls_and_do_not_look_like_ids() {
         "Nobody",
         &"x".repeat(65),
     ] {
-        assert!(!is_petname(bad), "{bad:?}");
+        assert!(!is_valid_petname(bad), "{bad:?}");
     }
 }
 
@@ -173,9 +179,12 @@ fn a_name_that_a_stranger_chose_never_stands_for_a_customer_number() {
         ("Ana", "Ana-2"),
         ("Studio 54", "Studio 54"),
     ] {
-        assert_eq!(ours.sees(|tx| free_petname(tx, wished).unwrap()), given);
+        assert_eq!(
+            ours.sees(|tx| find_free_petname(tx, wished).unwrap()),
+            given
+        );
     }
-    let longest = ours.sees(|tx| free_petname(tx, &format!("{}a", "1".repeat(56))).unwrap());
+    let longest = ours.sees(|tx| find_free_petname(tx, &format!("{}a", "1".repeat(56))).unwrap());
     assert!(
         longest.starts_with("peer-1") && longest.len() <= 56,
         "{longest}"

@@ -13,9 +13,9 @@ use crate::{
         refusal::Refusal,
         value::{Scalar, Value},
     },
-    peer::about,
+    peer::subject,
     record::{self, SOURCE_TYPED},
-    sharing::clauses::{self, Text, are_same, fits},
+    sharing::clauses::{self, TermsText, are_same, is_within_limits},
     step::{
         command::Page,
         store::StoreResult,
@@ -30,7 +30,7 @@ use crate::{
 pub const BUILT_IN: &str = "built-in";
 /// The predefined sets, each with the keywords of its clauses. All but the first are named after
 /// the codes of the IEEE 7012 roster.
-pub const READY: [(&str, &str); 4] = [
+pub const PREDEFINED: [(&str, &str); 4] = [
     (BUILT_IN, "purpose-only no-sharing drop-copy report-use"),
     (
         "SD-BASE-DP",
@@ -54,7 +54,7 @@ pub(crate) const DEFAULTS: &str = "default";
 /// The record with the sets that a company accepts.
 pub const ACCEPTED: &str = "accepted";
 
-fn class(purpose: &Purpose) -> &'static str {
+fn class_of(purpose: &Purpose) -> &'static str {
     match purpose.as_str() {
         "ServicePersonalisation" | "PersonalisedBenefits" | "ProvideProductRecommendations" => {
             "tailoring"
@@ -67,48 +67,48 @@ fn class(purpose: &Purpose) -> &'static str {
 
 /// A set of clauses.
 #[derive(Clone, Debug)]
-pub struct Set {
+pub struct ClauseSet {
     /// The code of a predefined set, or our own name for it.
     pub name: String,
     /// Its clauses, in a fixed order.
     pub clauses: Vec<Clause>,
 }
 
-fn path(record: &str, field: &str) -> Option<FieldPath> {
+fn terms_path(record: &str, field: &str) -> Option<FieldPath> {
     format!("terms/{record}/{}", field.to_ascii_lowercase())
         .parse()
         .ok()
 }
 
 /// Reads a text field of a record of the kind `terms`.
-fn read(tx: &Tx<'_>, record: &str, field: &str) -> StoreResult<Option<String>> {
-    let Some(path) = path(record, field) else {
+fn read_field(tx: &Tx<'_>, record: &str, field: &str) -> StoreResult<Option<String>> {
+    let Some(path) = terms_path(record, field) else {
         return Ok(None);
     };
     Ok(
-        record::present(tx, &path)?.and_then(|present| match &present.value {
+        record::current_value(tx, &path)?.and_then(|present| match &present.value {
             Value::Scalar(Scalar::Text(text)) => Some(text.clone()),
             _ => None,
         }),
     )
 }
 
-fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> StepResult<()> {
-    let path = path(record, field).ok_or_else(|| Refusal::BadTermsName {
+fn write_field(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> StepResult<()> {
+    let path = terms_path(record, field).ok_or_else(|| Refusal::BadTermsName {
         name: record.to_owned(),
     })?;
     let value = Value::Scalar(Scalar::Text(text))
-        .checked()
+        .validated()
         .map_err(|_| Refusal::TermsTooLong {})?;
-    record::write(tx, &path, value, SOURCE_TYPED).map(drop)
+    record::write_field(tx, &path, value, SOURCE_TYPED).map(drop)
 }
 
 /// Finds the predefined set with this code, ignoring case.
-pub(crate) fn ready(name: &str) -> Option<Set> {
-    let (name, words) = READY
+pub(crate) fn predefined(name: &str) -> Option<ClauseSet> {
+    let (name, words) = PREDEFINED
         .iter()
         .find(|(code, _)| code.eq_ignore_ascii_case(name))?;
-    Some(Set {
+    Some(ClauseSet {
         name: (*name).to_owned(),
         clauses: words.split(' ').filter_map(clauses::parse).collect(),
     })
@@ -119,7 +119,7 @@ pub(crate) fn ready(name: &str) -> Option<Set> {
 fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refusal> {
     let mut all: Vec<Clause> = Vec::new();
     for typed in typed {
-        let new_clauses = if let Some(set) = ready(typed) {
+        let new_clauses = if let Some(set) = predefined(typed) {
             set.clauses
         } else if let Some(clause) = clauses::parse(typed) {
             vec![clause]
@@ -141,27 +141,27 @@ fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refu
     all.sort_by_cached_key(|clause| {
         clauses::predefined_index(&clause.machine).unwrap_or(usize::MAX)
     });
-    let text = Text {
+    let text = TermsText {
         salt: [0; 16],
         clauses: all,
     };
-    if fits(&text) {
+    if is_within_limits(&text) {
         Ok(text.clauses)
     } else {
         Err(Refusal::TermsTooLong {})
     }
 }
 
-fn find(tx: &Tx<'_>, name: &str) -> StoreResult<Option<Set>> {
-    let own = read(tx, name, "clauses")?.and_then(|typed| compose(typed.lines()).ok());
-    Ok(ready(name).or(own.map(|clauses| Set {
+fn find(tx: &Tx<'_>, name: &str) -> StoreResult<Option<ClauseSet>> {
+    let own = read_field(tx, name, "clauses")?.and_then(|typed| compose(typed.lines()).ok());
+    Ok(predefined(name).or(own.map(|clauses| ClauseSet {
         name: name.to_owned(),
         clauses,
     })))
 }
 
 /// Loads the predefined or own set with this name, and refuses if there is none.
-pub(crate) fn named(tx: &Tx<'_>, name: &str) -> StepResult<Set> {
+pub(crate) fn load(tx: &Tx<'_>, name: &str) -> StepResult<ClauseSet> {
     Ok(find(tx, name)?.ok_or_else(|| Refusal::NoSuchTerms {
         name: name.to_owned(),
     })?)
@@ -170,10 +170,10 @@ pub(crate) fn named(tx: &Tx<'_>, name: &str) -> StepResult<Set> {
 /// Whether these machine lines cover every topic of the built-in agreement.
 #[must_use]
 pub fn covers_basics(machine_lines: &[&str]) -> bool {
-    let (_, built_in_keywords) = READY[0];
+    let (_, built_in_keywords) = PREDEFINED[0];
     let mut basics = built_in_keywords
         .split(' ')
-        .filter_map(clauses::Ready::named);
+        .filter_map(clauses::PredefinedClause::by_keyword);
     basics.all(|basic| {
         machine_lines
             .iter()
@@ -182,22 +182,22 @@ pub fn covers_basics(machine_lines: &[&str]) -> bool {
 }
 
 /// Makes a text from clauses and a fresh salt.
-pub(crate) fn salted(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> Text {
+pub(crate) fn with_random_salt(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> TermsText {
     let salt = tx.random_bytes();
-    Text { salt, clauses }
+    TermsText { salt, clauses }
 }
 
 /// The code of the predefined set that has exactly these clauses.
 pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
-    READY
+    PREDEFINED
         .iter()
-        .filter_map(|(code, _)| ready(code))
+        .filter_map(|(code, _)| predefined(code))
         .find(|set| are_same(&set.clauses, clauses))
         .map(|set| set.name)
 }
 
 /// Loads the predefined sets, followed by our own in the order of their names.
-pub(crate) fn all(tx: &Tx<'_>) -> StepResult<Vec<Set>> {
+pub(crate) fn load_all(tx: &Tx<'_>) -> StepResult<Vec<ClauseSet>> {
     let kind = Kind::parse("terms").expect("a kind");
     let everything = Page {
         limit: usize::MAX,
@@ -210,7 +210,7 @@ pub(crate) fn all(tx: &Tx<'_>) -> StepResult<Vec<Set>> {
         .map(|exported| exported.record.id.as_str())
         .collect();
     own.sort_unstable();
-    let names = READY.iter().map(|(code, _)| *code).chain(own);
+    let names = PREDEFINED.iter().map(|(code, _)| *code).chain(own);
     Ok(names
         .filter_map(|name| find(tx, name).transpose())
         .collect::<Result<_, _>>()?)
@@ -218,21 +218,21 @@ pub(crate) fn all(tx: &Tx<'_>) -> StepResult<Vec<Set>> {
 
 /// The default set for a purpose. A default whose set was removed is an error, so that nothing is
 /// silently lent under weaker terms.
-pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> StepResult<Set> {
-    for scope in [purpose.as_str(), class(purpose), ALL] {
-        if let Some(name) = read(tx, DEFAULTS, scope)? {
+pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> StepResult<ClauseSet> {
+    for scope in [purpose.as_str(), class_of(purpose), ALL] {
+        if let Some(name) = read_field(tx, DEFAULTS, scope)? {
             return Ok(find(tx, &name)?.ok_or_else(|| Refusal::DefaultTermsGone {
                 name,
                 scope: scope.to_owned(),
             })?);
         }
     }
-    named(tx, BUILT_IN)
+    load(tx, BUILT_IN)
 }
 
 /// Loads the sets that the company signs automatically.
-pub(crate) fn accepted(tx: &Tx<'_>) -> StoreResult<Vec<Set>> {
-    read(tx, ACCEPTED, "sets")?
+pub(crate) fn load_accepted(tx: &Tx<'_>) -> StoreResult<Vec<ClauseSet>> {
+    read_field(tx, ACCEPTED, "sets")?
         .unwrap_or_default()
         .lines()
         .filter_map(|name| find(tx, name).transpose())
@@ -241,34 +241,37 @@ pub(crate) fn accepted(tx: &Tx<'_>) -> StoreResult<Vec<Set>> {
 
 /// The predefined sets that a company's profile announces.
 pub(crate) fn announced(tx: &Tx<'_>) -> StoreResult<Option<AcceptedTerms>> {
-    let mut codes: Vec<String> = accepted(tx)?
+    let mut codes: Vec<String> = load_accepted(tx)?
         .iter()
         .filter_map(|set| code_of(&set.clauses))
         .collect();
     codes.sort();
     codes.dedup();
-    Ok((!codes.is_empty() && about::is_companys(tx)?).then_some(AcceptedTerms(codes)))
+    Ok((!codes.is_empty() && subject::is_company(tx)?).then_some(AcceptedTerms(codes)))
 }
 
 impl Coded for AcceptedTerms {}
 
 /// The key of the row with the sets that we last announced to this peer.
-fn told_key(peer: RelationshipId) -> Key {
-    Key::table(Table::Terms).and(peer.as_bytes())
+fn announced_key(peer: RelationshipId) -> Key {
+    Key::table(Table::Terms).join(peer.as_bytes())
 }
 
 /// Whether the sets that we accept have changed since this peer got our profile.
-pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    Ok(announced(tx)? != tx.get(&told_key(peer))?)
+pub(crate) fn needs_announcing(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    Ok(announced(tx)? != tx.get(&announced_key(peer))?)
 }
 
 /// Returns the sets that we accept, and records them as sent to this peer. The caller appends the
 /// profile in the same step.
-pub(crate) fn tell(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Option<AcceptedTerms>> {
+pub(crate) fn mark_announced(
+    tx: &mut Tx<'_>,
+    peer: RelationshipId,
+) -> StoreResult<Option<AcceptedTerms>> {
     let accepted = announced(tx)?;
     match &accepted {
-        Some(accepted) => tx.put(&told_key(peer), accepted),
-        None if tx.has(&told_key(peer))? => tx.delete(&told_key(peer)),
+        Some(accepted) => tx.put(&announced_key(peer), accepted),
+        None if tx.has(&announced_key(peer))? => tx.delete(&announced_key(peer)),
         None => {}
     }
     Ok(accepted)
@@ -276,9 +279,9 @@ pub(crate) fn tell(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Option<
 
 /// A set, and what it is used for.
 #[derive(Clone, Debug)]
-pub struct Listed {
+pub struct SetView {
     /// The set.
-    pub set: Set,
+    pub set: ClauseSet,
     /// The purposes and classes that it is the default for, or [`ALL`].
     pub default_for: Vec<String>,
     /// Whether the company signs it automatically.
@@ -287,7 +290,7 @@ pub struct Listed {
 
 /// Operations on sets. Each returns the sets that it concerns.
 #[derive(Debug)]
-pub enum Sets {
+pub enum SetsTask {
     /// Lists all sets.
     List,
     /// Shows the set with this name.
@@ -312,14 +315,14 @@ pub enum Sets {
     Accept(Vec<String>),
 }
 
-impl Task for Sets {
-    type Output = Vec<Listed>;
+impl Task for SetsTask {
+    type Output = Vec<SetView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Listed>> {
-        let is_company = about::is_companys(tx)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<SetView>> {
+        let is_company = subject::is_company(tx)?;
         let sets = match self {
-            Self::List => all(tx)?,
-            Self::Show(name) => vec![named(tx, &name)?],
+            Self::List => load_all(tx)?,
+            Self::Show(name) => vec![load(tx, &name)?],
             Self::New {
                 name,
                 clauses,
@@ -328,22 +331,22 @@ impl Task for Sets {
             Self::Default { .. } if is_company => return Err(Refusal::OnlyPeoplePropose {}.into()),
             Self::Default { name, scope } => {
                 let scope = parse_scope(scope)?;
-                let set = named(tx, &name)?;
-                write(tx, DEFAULTS, &scope, set.name.clone())?;
+                let set = load(tx, &name)?;
+                write_field(tx, DEFAULTS, &scope, set.name.clone())?;
                 vec![set]
             }
             Self::Accept(_) if !is_company => return Err(Refusal::OnlyCompaniesAccept {}.into()),
             Self::Accept(names) => {
                 for name in &names {
-                    named(tx, name)?;
+                    load(tx, name)?;
                 }
-                write(tx, ACCEPTED, "sets", names.join("\n"))?;
+                write_field(tx, ACCEPTED, "sets", names.join("\n"))?;
                 tx.note(Note::ProfileChanged);
-                accepted(tx)?
+                load_accepted(tx)?
             }
         };
 
-        let accepted = accepted(tx)?;
+        let accepted = load_accepted(tx)?;
         let defaults = if is_company {
             Vec::new()
         } else {
@@ -353,7 +356,7 @@ impl Task for Sets {
         let mut views = Vec::new();
         for set in sets {
             let scopes = defaults.iter().filter(|(name, _)| *name == set.name);
-            views.push(Listed {
+            views.push(SetView {
                 default_for: scopes.map(|(_, scope)| scope.clone()).collect(),
                 is_accepted: accepted.iter().any(|other| other.name == set.name),
                 set,
@@ -364,11 +367,16 @@ impl Task for Sets {
 }
 
 /// Validates and stores a set of our own.
-fn create(tx: &mut Tx<'_>, name: String, clauses: &[String], replace: bool) -> StepResult<Set> {
+fn create(
+    tx: &mut Tx<'_>,
+    name: String,
+    clauses: &[String],
+    replace: bool,
+) -> StepResult<ClauseSet> {
     let looks_like_id = ["t-", "s-", "a-"]
         .iter()
         .any(|prefix| name.starts_with(prefix));
-    let is_reserved = ready(&name).is_some() || [DEFAULTS, ACCEPTED].contains(&name.as_str());
+    let is_reserved = predefined(&name).is_some() || [DEFAULTS, ACCEPTED].contains(&name.as_str());
     if looks_like_id || is_reserved {
         return Err(Refusal::BadTermsName { name }.into());
     }
@@ -377,8 +385,8 @@ fn create(tx: &mut Tx<'_>, name: String, clauses: &[String], replace: bool) -> S
     }
 
     compose(clauses.iter().map(String::as_str))?;
-    write(tx, &name, "clauses", clauses.join("\n"))?;
-    named(tx, &name)
+    write_field(tx, &name, "clauses", clauses.join("\n"))?;
+    load(tx, &name)
 }
 
 /// Normalises the scope of a default: a purpose, a class of purposes or [`ALL`].
@@ -397,7 +405,7 @@ fn parse_scope(scope: String) -> Result<String, Refusal> {
 fn load_defaults(tx: &Tx<'_>) -> StoreResult<Vec<(String, String)>> {
     let mut defaults = Vec::new();
     for scope in [ALL].into_iter().chain(CLASSES).chain(Purpose::all()) {
-        match read(tx, DEFAULTS, scope)? {
+        match read_field(tx, DEFAULTS, scope)? {
             Some(name) => defaults.push((name, scope.to_owned())),
             None if scope == ALL => defaults.push((BUILT_IN.to_owned(), scope.to_owned())),
             None => {}

@@ -8,13 +8,13 @@ use crate::{
         id::{GrantId, RelationshipId},
         path::{FieldName, FieldPath, Kind, Selector},
     },
-    peer::{about, case::Case},
+    peer::{case::Case, subject},
     sharing::{
         gift,
         grant::{FollowerRow, Grant},
     },
     step::{
-        command::Whose,
+        command::RecordSubject,
         store::StoreResult,
         table::{Key, Table},
         tx::Tx,
@@ -25,7 +25,7 @@ use crate::{
 #[derive(Debug)]
 pub struct Followers {
     /// No grant follows any field.
-    none: bool,
+    is_empty: bool,
     /// The only grants that are looked at, if not all are.
     among: Option<Vec<GrantId>>,
     columns: BTreeMap<(Kind, FieldName), Vec<(GrantId, FollowerRow)>>,
@@ -33,20 +33,20 @@ pub struct Followers {
 
 impl Followers {
     /// Creates an empty cache for this step.
-    pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+    pub fn new(tx: &Tx<'_>) -> StoreResult<Self> {
         let none = !tx.has_any(&Key::table(Table::Followers))?;
         Ok(Self {
-            none,
+            is_empty: none,
             among: None,
             columns: BTreeMap::new(),
         })
     }
 
-    /// Like [`Self::of`], for these grants alone. Its cost does not grow with the other followers
+    /// Like [`Self::new`], for these grants alone. Its cost does not grow with the other followers
     /// of a column.
-    pub(crate) fn among(grants: impl Iterator<Item = GrantId>) -> Self {
+    pub(crate) fn for_grants(grants: impl Iterator<Item = GrantId>) -> Self {
         Self {
-            none: false,
+            is_empty: false,
             among: Some(grants.collect()),
             columns: BTreeMap::new(),
         }
@@ -54,20 +54,20 @@ impl Followers {
 
     /// Marks a changed field as due for each follower that is `concerned`, among those to whom a
     /// record about `whose` may go. Returns their peers and grants.
-    pub fn mark(
+    pub fn mark_due(
         &mut self,
         tx: &mut Tx<'_>,
         path: &FieldPath,
         removed_version: Option<u64>,
-        whose: Whose,
+        whose: RecordSubject,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> StoreResult<BTreeSet<(RelationshipId, GrantId)>> {
         let mut marked = BTreeSet::new();
-        if self.none {
+        if self.is_empty {
             return Ok(marked);
         }
 
-        let followers = self.found(tx, path, whose, concerned)?;
+        let followers = self.find(tx, path, whose, concerned)?;
         for (grant, row) in followers {
             if row.not_after.is_some_and(|end| tx.wall() >= end) {
                 continue;
@@ -75,38 +75,38 @@ impl Followers {
 
             let mark = DueRow {
                 record: path.record.clone(),
-                gone: removed_version,
+                removed_version,
             };
             mark.put(tx, grant, row.selector);
             marked.insert((row.relationship, grant));
-            tx.touch(row.relationship);
+            tx.note_has_news(row.relationship);
         }
         Ok(marked)
     }
 
     /// Whether any grant follows this field in all records of a kind.
-    pub(crate) fn any_of_column(
+    pub(crate) fn is_column_followed(
         &mut self,
         tx: &Tx<'_>,
         kind: &Kind,
         field: &FieldName,
     ) -> StoreResult<bool> {
-        Ok(!self.none && !self.of_column(tx, kind, field)?.is_empty())
+        Ok(!self.is_empty && !self.load_column(tx, kind, field)?.is_empty())
     }
 
     /// The `concerned` peers that would be notified if this field changed.
-    pub fn of_field(
+    pub fn peers_following(
         &mut self,
         tx: &Tx<'_>,
         path: &FieldPath,
-        whose: Whose,
+        whose: RecordSubject,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> StoreResult<BTreeSet<RelationshipId>> {
-        if self.none {
+        if self.is_empty {
             return Ok(BTreeSet::new());
         }
         let wall = tx.wall();
-        let found = self.found(tx, path, whose, concerned)?;
+        let found = self.find(tx, path, whose, concerned)?;
         let live = found
             .iter()
             .filter(|(_, row)| row.not_after.is_none_or(|end| wall < end));
@@ -114,11 +114,11 @@ impl Followers {
     }
 
     /// The `concerned` followers of a field, whether it is lent by name or by column.
-    fn found(
+    fn find(
         &mut self,
         tx: &Tx<'_>,
         path: &FieldPath,
-        whose: Whose,
+        whose: RecordSubject,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
         let by_name = Selector::Field(path.clone());
@@ -126,20 +126,22 @@ impl Followers {
             kind: path.record.kind.clone(),
             field: path.field.clone(),
         };
-        let mut found = followers(tx, &by_name, self.among.as_deref())?;
+        let mut found = load_followers(tx, &by_name, self.among.as_deref())?;
         found.retain(|(_, row)| concerned(row.relationship, &by_name));
 
         // A company may lend one column to all its customers, so only those are read who can get
         // this record.
         let column_followers: &[_] = match whose {
-            Whose::Nobody => &[],
-            Whose::Peer(peer) => &followers_among(tx, &column, peer)?,
-            Whose::Ours | Whose::Everybody => self.of_column(tx, &path.record.kind, &path.field)?,
+            RecordSubject::Nobody => &[],
+            RecordSubject::Peer(peer) => &load_followers_of_peer(tx, &column, peer)?,
+            RecordSubject::Ours | RecordSubject::Everybody => {
+                self.load_column(tx, &path.record.kind, &path.field)?
+            }
         };
         let may_be_withheld = !column_followers.is_empty()
             && (gift::is_given(&path.record)
-                || (whose != Whose::Ours
-                    && !about::given(tx, &path.record)?.contains(&path.field)));
+                || (whose != RecordSubject::Ours
+                    && !subject::given_fields(tx, &path.record)?.contains(&path.field)));
         for (id, row) in column_followers
             .iter()
             .filter(|(_, row)| concerned(row.relationship, &column))
@@ -155,7 +157,7 @@ impl Followers {
         Ok(found)
     }
 
-    fn of_column(
+    fn load_column(
         &mut self,
         tx: &Tx<'_>,
         kind: &Kind,
@@ -165,7 +167,7 @@ impl Followers {
             Entry::Occupied(known) => Ok(known.into_mut()),
             Entry::Vacant(unknown) => {
                 let (kind, field) = unknown.key().clone();
-                Ok(unknown.insert(followers(
+                Ok(unknown.insert(load_followers(
                     tx,
                     &Selector::Column { kind, field },
                     self.among.as_deref(),
@@ -176,7 +178,7 @@ impl Followers {
 }
 
 /// Loads the followers of a selector, either all or only those `among` some grants.
-fn followers(
+fn load_followers(
     tx: &Tx<'_>,
     selector: &Selector,
     among: Option<&[GrantId]>,
@@ -200,14 +202,14 @@ fn followers(
 }
 
 /// The grants of one peer that follow a selector.
-fn followers_among(
+fn load_followers_of_peer(
     tx: &Tx<'_>,
     selector: &Selector,
     peer: RelationshipId,
 ) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
     let tag = tx.selector_tag(selector);
     let mut found = Vec::new();
-    for key in tx.keys(&Key::grants_of(peer))? {
+    for key in tx.scan_keys(&Key::grants_of(peer))? {
         let grant = GrantId::from_bytes(key.last_id());
         // A peer chooses the ids of the grants that we hold, and may repeat the id of our grant to
         // another.

@@ -31,16 +31,16 @@ const SEARCHED_IN_ALL_MAX: usize = 8_192;
 ///
 /// An entry names a column's records by pseudonyms only, so their removals are missed once they are
 /// sent.
-pub(crate) fn unheard_removals(
+pub(crate) fn unacknowledged_removals(
     tx: &Tx<'_>,
     peer: &Relationship,
     grant: &Grant,
 ) -> StoreResult<Vec<Selector>> {
-    let live_selector = |index| grant.still_lent(index).map(|lent| &lent.selector);
+    let live_selector = |index| grant.live_at(index).map(|lent| &lent.selector);
     let mut removed = Vec::new();
     for (key, row) in tx.scan::<DueRow>(&Key::due_of(grant.id), None, SEARCHED_MAX)? {
-        if let Some(selector) = live_selector(key.selector())
-            && row.gone.is_some()
+        if let Some(selector) = live_selector(key.selector_index())
+            && row.removed_version.is_some()
         {
             removed.push(Selector::Field(FieldPath {
                 record: row.record,
@@ -49,9 +49,9 @@ pub(crate) fn unheard_removals(
         }
     }
 
-    let own_log = log::own(tx, peer)?;
-    for sequence in (own_log.acknowledged + 1..own_log.next).take(SEARCHED_MAX) {
-        if let Some(entry) = log::kept(tx, peer, own_log.log, sequence)?
+    let own_log = log::load_own(tx, peer)?;
+    for sequence in (own_log.acknowledged + 1..own_log.next_sequence).take(SEARCHED_MAX) {
+        if let Some(entry) = log::load_body(tx, peer, own_log.log, sequence)?
             && entry.kind == Cells::KIND
             && let Ok(body) = Cells::decode(&entry.bytes)
             && body.grant == grant.id
@@ -73,20 +73,22 @@ pub(crate) fn unheard_removals(
 /// Whether a removal may wait to be cut under this grant.
 pub(crate) fn has_due_removal(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     let due = tx.scan::<DueRow>(&Key::due_of(grant.id), None, SEARCHED_MAX)?;
-    Ok(due.len() == SEARCHED_MAX || due.iter().any(|(_, row)| row.gone.is_some()))
+    Ok(due.len() == SEARCHED_MAX || due.iter().any(|(_, row)| row.removed_version.is_some()))
 }
 
 /// Returns the peers for whom a removal waits to be sent.
 pub(crate) fn peers_with_due_removals(tx: &Tx<'_>) -> StepResult<BTreeSet<RelationshipId>> {
     let due = tx.scan::<DueRow>(&Key::table(Table::Due), None, SEARCHED_IN_ALL_MAX)?;
-    let removals = due.into_iter().filter(|(_, row)| row.gone.is_some());
+    let removals = due
+        .into_iter()
+        .filter(|(_, row)| row.removed_version.is_some());
     let grants: BTreeSet<GrantId> = removals
         .map(|(key, _)| GrantId::from_bytes(key.first_id()))
         .collect();
 
     let mut peers = BTreeSet::new();
     for id in grants {
-        match Grant::named(tx, &id.long()) {
+        match Grant::find_by_prefix(tx, &id.long()) {
             Ok(grant) => peers.extend([grant.relationship]),
             Err(StepError::Refused(_)) => {}
             Err(error) => return Err(error),

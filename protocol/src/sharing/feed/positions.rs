@@ -52,7 +52,7 @@ pub struct Positions(pub Vec<Position>);
 impl Positions {
     /// The positions at the start of a feed that begins again.
     #[must_use]
-    pub fn again(shards: &[u8]) -> Self {
+    pub fn restart(shards: &[u8]) -> Self {
         // A single shard's end is the feed's end, so nothing needs to be remembered.
         Self(
             shards
@@ -67,7 +67,7 @@ impl Positions {
     }
 
     /// Adds the shards that it lacks, each at its start.
-    pub fn cover(&mut self, shards: &[u8]) {
+    pub fn add_missing_shards(&mut self, shards: &[u8]) {
         for &shard in shards {
             if self.0.iter().all(|position| position.shard != shard) {
                 self.0.push(Position {
@@ -89,7 +89,7 @@ impl Positions {
 
     /// The cursor, if it is one of a single home.
     #[must_use]
-    pub fn single(&self) -> Option<Cursor> {
+    pub fn single_cursor(&self) -> Option<Cursor> {
         match self.0[..] {
             [
                 Position {
@@ -105,7 +105,7 @@ impl Positions {
 
 impl fmt::Display for Positions {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(cursor) = self.single() {
+        if let Some(cursor) = self.single_cursor() {
             return cursor.fmt(f);
         }
 
@@ -158,7 +158,10 @@ mod tests {
         ] {
             assert_eq!(text.parse::<Positions>().unwrap().to_string(), text);
         }
-        assert_eq!(own.parse::<Positions>().unwrap().single(), own.parse().ok());
+        assert_eq!(
+            own.parse::<Positions>().unwrap().single_cursor(),
+            own.parse().ok()
+        );
 
         for text in [
             "",

@@ -7,7 +7,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{GiftRow, SOURCE_PREFIX, count, is_given, key, stored_kind};
+use super::{GiftRow, SOURCE_PREFIX, gift_key, is_given, load_counter, stored_kind};
 use crate::{
     model::{
         codec::Coded,
@@ -16,9 +16,9 @@ use crate::{
         refusal::Refusal,
     },
     peer::{
-        about,
         case::Case,
         relationship::{PeerRef, Relationship},
+        subject,
     },
     sharing::grant::Grant,
     step::{
@@ -30,8 +30,8 @@ use crate::{
     },
 };
 
-/// Our decision on one giver's records of one kind. Times are values of [`count`], since clocks can
-/// be set back.
+/// Our decision on one giver's records of one kind. Times are values of [`load_counter`], since
+/// clocks can be set back.
 #[derive(Debug, Serialize, Deserialize)]
 struct DecisionRow {
     giver: RelationshipId,
@@ -60,16 +60,16 @@ impl Coded for DecisionRow {}
 impl Coded for AnsweredRow {}
 impl Coded for EraRow {}
 
-fn era(tx: &Tx<'_>) -> StoreResult<Option<EraRow>> {
+fn load_era(tx: &Tx<'_>) -> StoreResult<Option<EraRow>> {
     tx.get(&Key::meta("gifts-era"))
 }
 
 /// Increments the gift counter for a delivery or an acceptance, and returns the new value.
-pub(super) fn advance(tx: &mut Tx<'_>) -> StoreResult<u64> {
-    let counter = count(tx)? + 1;
+pub(super) fn increment_counter(tx: &mut Tx<'_>) -> StoreResult<u64> {
+    let counter = load_counter(tx)? + 1;
     let row = EraRow {
         noted: counter,
-        ..era(tx)?.unwrap_or_default()
+        ..load_era(tx)?.unwrap_or_default()
     };
     tx.put(&Key::meta("gifts"), &super::CountRow(counter));
     tx.put(&Key::meta("gifts-era"), &row);
@@ -83,14 +83,17 @@ fn is_gift(grant: &Grant) -> bool {
 /// Records that values under this grant are unsolicited. Values whose origin has no such row
 /// answered a request.
 pub(super) fn note_giver(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
-    if giver(tx, grant.scoped())?.is_none() {
+    if unsolicited_giver(tx, grant.scoped())?.is_none() {
         tx.put(&Key::giver(grant.scoped()), &PeerRef(grant.relationship));
     }
     Ok(())
 }
 
 /// The peer that sent values under `origin` unasked. `None` if they answered a request.
-pub(super) fn giver(tx: &Tx<'_>, origin: Scoped<GrantId>) -> StoreResult<Option<RelationshipId>> {
+pub(super) fn unsolicited_giver(
+    tx: &Tx<'_>,
+    origin: Scoped<GrantId>,
+) -> StoreResult<Option<RelationshipId>> {
     Ok(tx.get(&Key::giver(origin))?.map(|PeerRef(giver)| giver))
 }
 
@@ -98,27 +101,31 @@ pub(super) fn giver(tx: &Tx<'_>, origin: Scoped<GrantId>) -> StoreResult<Option<
 /// value.
 pub(super) fn note_answered(tx: &mut Tx<'_>, path: &FieldPath, digest: [u8; 8]) {
     tx.put(
-        &Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)),
+        &Key::answered_value(tx.record_tag(&path.record), tx.field_tag(&path.field)),
         &AnsweredRow(digest),
     );
 }
 
 /// Whether an answer to a rights request held the value with this digest.
 pub(super) fn was_answered(tx: &Tx<'_>, path: &FieldPath, digest: [u8; 8]) -> StoreResult<bool> {
-    let row: Option<AnsweredRow> = tx.get(&Key::answered(
+    let row: Option<AnsweredRow> = tx.get(&Key::answered_value(
         tx.record_tag(&path.record),
         tx.field_tag(&path.field),
     ))?;
     Ok(row.is_some_and(|row| row.0 == digest))
 }
 
-fn decision(tx: &Tx<'_>, giver: RelationshipId, kind: &Kind) -> StoreResult<Option<DecisionRow>> {
+fn load_decision(
+    tx: &Tx<'_>,
+    giver: RelationshipId,
+    kind: &Kind,
+) -> StoreResult<Option<DecisionRow>> {
     tx.get(&Key::decision(giver, tx.kind_tag(kind)))
 }
 
 /// The values of the gift counter from which a field counts as our own. 0 means always, and `None`
 /// means that it does not.
-struct Standing {
+struct Ownership {
     /// The giver of its current value, if that was unsolicited.
     giver: Option<RelationshipId>,
     /// For its present value.
@@ -128,8 +135,8 @@ struct Standing {
 }
 
 /// Determines since when a field counts as our own. `row_key` is the key of its [`GiftRow`].
-fn standing(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Standing> {
-    let always_ours = Standing {
+fn load_ownership(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Ownership> {
+    let always_ours = Ownership {
         giver: None,
         since: Some(0),
         first: Some(0),
@@ -137,13 +144,13 @@ fn standing(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Standing> {
     let Some((origin, digest)) = tx.get::<GiftRow>(row_key)?.and_then(|row| row.last) else {
         return Ok(always_ours);
     };
-    let Some(giver) = giver(tx, origin)? else {
+    let Some(giver) = unsolicited_giver(tx, origin)? else {
         return Ok(always_ours);
     };
 
     let record_tag = row_key.first_id();
-    let field_tag = row_key.number(16).to_be_bytes();
-    let answered: Option<AnsweredRow> = tx.get(&Key::answered(record_tag, field_tag))?;
+    let field_tag = row_key.u64_at(16).to_be_bytes();
+    let answered: Option<AnsweredRow> = tx.get(&Key::answered_value(record_tag, field_tag))?;
     if answered
         .as_ref()
         .is_some_and(|answered| answered.0 == digest)
@@ -152,8 +159,8 @@ fn standing(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Standing> {
     }
 
     let (since, first) =
-        decision(tx, giver, kind)?.map_or((None, None), |row| (row.since, row.first));
-    Ok(Standing {
+        load_decision(tx, giver, kind)?.map_or((None, None), |row| (row.since, row.first));
+    Ok(Ownership {
         giver: Some(giver),
         since,
         first: if answered.is_some() { Some(0) } else { first },
@@ -162,20 +169,20 @@ fn standing(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Standing> {
 
 /// Whether a field passes a test. A record's id passes if one of its given fields does, or if none
 /// was given.
-fn passes(
+fn ownership_satisfies(
     tx: &Tx<'_>,
     record: &RecordPath,
     field: &FieldName,
-    test: impl Fn(Standing) -> bool,
+    test: impl Fn(Ownership) -> bool,
 ) -> StoreResult<bool> {
-    let field_key = key(tx, record, field);
+    let field_key = gift_key(tx, record, field);
     if !field.is_id() {
-        return Ok(test(standing(tx, &record.kind, &field_key)?));
+        return Ok(test(load_ownership(tx, &record.kind, &field_key)?));
     }
 
-    let keys = tx.keys(&Key::gifts_of(tx.record_tag(record)))?;
+    let keys = tx.scan_keys(&Key::gifts_of(tx.record_tag(record)))?;
     for row_key in keys.iter().filter(|row_key| **row_key != field_key) {
-        if test(standing(tx, &record.kind, row_key)?) {
+        if test(load_ownership(tx, &record.kind, row_key)?) {
             return Ok(true);
         }
     }
@@ -183,48 +190,53 @@ fn passes(
 }
 
 /// Whether a `*` that is lent now leaves this field out.
-pub(crate) fn waits(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreResult<bool> {
-    Ok(is_given(record) && !passes(tx, record, field, |standing| standing.since.is_some())?)
+pub(crate) fn awaits_acceptance(
+    tx: &Tx<'_>,
+    record: &RecordPath,
+    field: &FieldName,
+) -> StoreResult<bool> {
+    Ok(is_given(record)
+        && !ownership_satisfies(tx, record, field, |standing| standing.since.is_some())?)
 }
 
 /// Whether a field's present value has been our own since before a grant of ours began.
-pub(super) fn counts_for(
+pub(super) fn is_accepted_for(
     tx: &Tx<'_>,
     grant: &Grant,
     record: &RecordPath,
     field: &FieldName,
 ) -> StoreResult<bool> {
-    Ok(is_older(tx, grant)?
-        || passes(tx, record, field, |standing| {
-            is_before(standing.since, grant)
+    Ok(predates_acceptance(tx, grant)?
+        || ownership_satisfies(tx, record, field, |standing| {
+            is_before_grant(standing.since, grant)
         })?)
 }
 
 /// Whether any value of a field may have been our own when a grant of ours began.
-pub(super) fn counted_for(
+pub(super) fn was_ever_accepted_for(
     tx: &Tx<'_>,
     grant: &Grant,
     record: &RecordPath,
     field: &FieldName,
 ) -> StoreResult<bool> {
-    Ok(is_older(tx, grant)?
-        || passes(tx, record, field, |standing| {
-            is_before(standing.first, grant)
+    Ok(predates_acceptance(tx, grant)?
+        || ownership_satisfies(tx, record, field, |standing| {
+            is_before_grant(standing.first, grant)
         })?)
 }
 
 /// Whether a release made the grant in which gifts did not need to be accepted.
-fn is_older(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
-    Ok(era(tx)?.is_some_and(|era| grant.gifts_before < era.loans_from))
+fn predates_acceptance(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
+    Ok(load_era(tx)?.is_some_and(|era| grant.gifts_before < era.loans_from))
 }
 
-fn is_before(count: Option<u64>, grant: &Grant) -> bool {
+fn is_before_grant(count: Option<u64>, grant: &Grant) -> bool {
     count.is_some_and(|count| count <= grant.gifts_before)
 }
 
 /// Who gave a field's value unasked, and whether it waits for acceptance. A field that the person
 /// overwrote is their own.
-pub(crate) fn of_field(
+pub(crate) fn field_status(
     tx: &Tx<'_>,
     record: &RecordPath,
     field: &FieldName,
@@ -233,17 +245,17 @@ pub(crate) fn of_field(
     if !is_given(record) || !source.starts_with(SOURCE_PREFIX) {
         return Ok((None, false));
     }
-    let standing = standing(tx, &record.kind, &key(tx, record, field))?;
+    let standing = load_ownership(tx, &record.kind, &gift_key(tx, record, field))?;
     Ok((standing.giver, standing.since.is_none()))
 }
 
 /// Fills in who gave a record unasked, and which of its fields wait for acceptance.
-pub(crate) fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> StoreResult<()> {
+pub(crate) fn annotate_export(tx: &Tx<'_>, exported: &mut ExportedRecord) -> StoreResult<()> {
     for (field, view) in &exported.fields {
-        let (giver, is_waiting) = of_field(tx, &exported.record, field, &view.source)?;
+        let (giver, is_waiting) = field_status(tx, &exported.record, field, &view.source)?;
         exported.giver = exported.giver.or(giver);
         if is_waiting {
-            exported.waiting.push(field.clone());
+            exported.unaccepted.push(field.clone());
         }
     }
     Ok(())
@@ -261,13 +273,13 @@ pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     for lent in grant
         .selectors
         .iter()
-        .filter(|lent| lent.taken_back.is_none())
+        .filter(|lent| lent.revoked_at.is_none())
     {
-        let row = decision(tx, grant.relationship, &stored_kind(lent.selector.kind()))?;
+        let row = load_decision(tx, grant.relationship, &stored_kind(lent.selector.kind()))?;
         decisions.push(row.map(|row| row.since.is_some()));
     }
 
-    Ok(if about::is_companys(tx)? {
+    Ok(if subject::is_company(tx)? {
         decisions.iter().any(|accepted| *accepted != Some(true))
     } else {
         decisions.iter().all(|accepted| *accepted == Some(false))
@@ -305,7 +317,7 @@ impl Task for Decide {
     type Output = (Decision, Vec<GrantId>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let giver = Relationship::named(tx, &self.peer)?;
+        let giver = Relationship::resolve(tx, &self.peer)?;
         let kind = self.kind;
         if self.accepts && kind.is_reserved() {
             return Err(Refusal::ReservedKind {
@@ -315,11 +327,11 @@ impl Task for Decide {
         }
 
         let (since, first) =
-            decision(tx, giver.id, &kind)?.map_or((None, None), |row| (row.since, row.first));
+            load_decision(tx, giver.id, &kind)?.map_or((None, None), |row| (row.since, row.first));
         let since = match since {
             _ if !self.accepts => None,
             Some(since) => Some(since),
-            None => Some(advance(tx)?),
+            None => Some(increment_counter(tx)?),
         };
         let row = DecisionRow {
             giver: giver.id,
@@ -328,16 +340,17 @@ impl Task for Decide {
             first: first.or(since),
         };
         tx.put(&Key::decision(giver.id, tx.kind_tag(&kind)), &row);
-        tx.changed.push(RecordChange::Gift(giver.id, kind.clone()));
+        tx.changed_records
+            .push(RecordChange::Gift(giver.id, kind.clone()));
 
         let mut unwanted = Vec::new();
-        for grant in Grant::open_with(tx, giver.id)? {
+        for grant in Grant::load_open_with(tx, giver.id)? {
             let has_kind = grant
                 .selectors
                 .iter()
                 .any(|lent| stored_kind(lent.selector.kind()) == kind);
             if !self.accepts && has_kind && !grant.is_over() && is_unwanted(tx, &grant)? {
-                unwanted.push(grant.shown);
+                unwanted.push(grant.shown_id);
             }
         }
 
@@ -353,19 +366,19 @@ impl Task for Decide {
 
 /// Reads our decision on one giver and kind.
 #[derive(Debug)]
-pub struct Decided {
+pub struct GetDecision {
     /// As in [`Decide`].
     pub peer: String,
     /// The kind of the given records.
     pub kind: Kind,
 }
 
-impl Task for Decided {
+impl Task for GetDecision {
     type Output = Decision;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Decision> {
-        let giver = Relationship::named(tx, &self.peer)?;
-        let accepted = decision(tx, giver.id, &self.kind)?.map(|row| row.since.is_some());
+        let giver = Relationship::resolve(tx, &self.peer)?;
+        let accepted = load_decision(tx, giver.id, &self.kind)?.map(|row| row.since.is_some());
         Ok(Decision {
             giver: giver.id,
             peer: giver.petname,
@@ -377,16 +390,16 @@ impl Task for Decided {
 
 /// Lists all our decisions, plus the givers and kinds passed in that are still undecided.
 #[derive(Debug)]
-pub struct Decisions(pub Vec<(RelationshipId, Kind)>);
+pub struct ListDecisions(pub Vec<(RelationshipId, Kind)>);
 
-impl Task for Decisions {
+impl Task for ListDecisions {
     /// Sorted by petname and kind.
     type Output = Vec<Decision>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut accepted_by_pair: std::collections::BTreeMap<_, _> =
             self.0.into_iter().map(|pair| (pair, None)).collect();
-        for row in tx.rows::<DecisionRow>(&Key::decisions())? {
+        for row in tx.scan_values::<DecisionRow>(&Key::decisions())? {
             accepted_by_pair.insert((row.giver, row.kind), Some(row.since.is_some()));
         }
 

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use super::{GiftRow, SOURCE_PREFIX, acceptance, is_given, key};
+use super::{GiftRow, SOURCE_PREFIX, acceptance, gift_key, is_given};
 use crate::{
     model::{
         id::{GrantId, RelationshipId, Scoped},
         path::{FieldName, RecordPath},
     },
     peer::relationship::PeerRef,
-    record::{self, VersionRow, writing::take_out},
+    record::{self, VersionRow, writing::remove_without_digests},
     step::{
         store::StoreResult,
         table::{Key, Table},
@@ -28,7 +28,7 @@ pub(crate) struct GivenRecord {
 }
 
 /// The given records of each giver. `answers` names the giver of each answer to a rights request.
-pub(crate) fn by_giver(
+pub(crate) fn records_by_giver(
     tx: &Tx<'_>,
     answers: &BTreeMap<[u8; 16], RelationshipId>,
 ) -> StepResult<BTreeMap<RelationshipId, Vec<GivenRecord>>> {
@@ -41,7 +41,7 @@ pub(crate) fn by_giver(
         for (key, row) in &rows {
             if let Some((origin, _)) = row.last
                 && !givers.contains_key(&key.first_id())
-                && let Some(giver) = giver(tx, origin, answers)?
+                && let Some(giver) = find_giver(tx, origin, answers)?
             {
                 givers.insert(key.first_id(), (giver, None));
             }
@@ -76,12 +76,12 @@ pub(crate) fn by_giver(
     Ok(records)
 }
 
-fn giver(
+fn find_giver(
     tx: &Tx<'_>,
     origin: Scoped<GrantId>,
     answers: &BTreeMap<[u8; 16], RelationshipId>,
 ) -> StoreResult<Option<RelationshipId>> {
-    Ok(acceptance::giver(tx, origin)?.or(answers.get(origin.as_bytes()).copied()))
+    Ok(acceptance::unsolicited_giver(tx, origin)?.or(answers.get(origin.as_bytes()).copied()))
 }
 
 /// Deletes the values of a record that the person has not accepted.
@@ -89,20 +89,20 @@ pub(crate) fn drop_unaccepted(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResul
     let Some(path) = &given.path else {
         return Ok(());
     };
-    let Some(row) = record::row_of(tx, path)? else {
+    let Some(row) = record::find_row(tx, path)? else {
         return Ok(());
     };
     let mut waiting = Vec::new();
     for field in &row.fields {
-        let (_, is_waiting) = acceptance::of_field(tx, path, &field.name, &field.source)?;
+        let (_, is_waiting) = acceptance::field_status(tx, path, &field.name, &field.source)?;
         if is_waiting {
             waiting.push(&field.name);
         }
     }
 
     if waiting.len() == row.fields.len() {
-        take_out(tx, path, None)?;
-        return Ok(forget(tx, given.tag)?);
+        remove_without_digests(tx, path, None)?;
+        return Ok(delete_traces(tx, given.tag)?);
     }
     for field in waiting {
         drop_field(tx, path, field)?;
@@ -112,7 +112,7 @@ pub(crate) fn drop_unaccepted(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResul
 
 /// Deletes all that one peer gave, with its earlier versions. What the person typed into these
 /// records stays.
-pub(crate) fn drop_all(
+pub(crate) fn drop_all_from(
     tx: &mut Tx<'_>,
     giver: RelationshipId,
     records: &[GivenRecord],
@@ -123,7 +123,7 @@ pub(crate) fn drop_all(
 
     // The table's other rows, which are decisions and digests, have longer keys.
     let giver_key_bytes = 1 + size_of::<[u8; 16]>();
-    for key in tx.keys(&Key::table(Table::Acceptance))? {
+    for key in tx.scan_keys(&Key::table(Table::Acceptance))? {
         if key.as_bytes().len() == giver_key_bytes && tx.get(&key)? == Some(PeerRef(giver)) {
             tx.delete(&key);
         }
@@ -135,11 +135,11 @@ pub(crate) fn drop_all(
 /// has no others.
 fn drop_given_values(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResult<()> {
     let row = match &given.path {
-        Some(path) => record::row_of(tx, path)?,
+        Some(path) => record::find_row(tx, path)?,
         None => None,
     };
     let Some(row) = row else {
-        return Ok(forget(tx, given.tag)?);
+        return Ok(delete_traces(tx, given.tag)?);
     };
 
     let path = row.path();
@@ -149,8 +149,8 @@ fn drop_given_values(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResult<()> {
         .filter(|field| field.source.starts_with(SOURCE_PREFIX))
         .collect();
     if given_fields.len() == row.fields.len() {
-        take_out(tx, &path, None)?;
-        return Ok(forget(tx, given.tag)?);
+        remove_without_digests(tx, &path, None)?;
+        return Ok(delete_traces(tx, given.tag)?);
     }
 
     for field in given_fields {
@@ -167,15 +167,15 @@ fn drop_given_values(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResult<()> {
 }
 
 fn drop_field(tx: &mut Tx<'_>, record: &RecordPath, field: &FieldName) -> StepResult<()> {
-    take_out(tx, record, Some(field))?;
-    tx.delete(&key(tx, record, field));
+    remove_without_digests(tx, record, Some(field))?;
+    tx.delete(&gift_key(tx, record, field));
     Ok(())
 }
 
 /// Deletes the rows that outlive a record.
-fn forget(tx: &mut Tx<'_>, tag: [u8; 16]) -> StoreResult<()> {
+fn delete_traces(tx: &mut Tx<'_>, tag: [u8; 16]) -> StoreResult<()> {
     tx.delete(&Key::tombstone(tag));
-    tx.delete(&Key::brought(tag));
+    tx.delete(&Key::import_digests(tag));
     tx.delete_all(&Key::gifts_of(tag))?;
-    tx.delete_all(&Key::table(Table::Acceptance).and(&tag))
+    tx.delete_all(&Key::table(Table::Acceptance).join(&tag))
 }

@@ -1,17 +1,17 @@
 //! The read cache: lenders, their grants, and unwrapped keys. It never holds a value.
 //!
 //! Every read still checks selector, grant, time and lease, and opens its cell. Each step's writes
-//! pass through [`ReadCache::forget`] before the next read, so changed grants, keys and heads leave
-//! the cache in the step that changes them, and keys are wiped. Misses and refusals fall back to
-//! [`super::read`], which gives the reason.
+//! pass through [`ReadCache::invalidate`] before the next read, so changed grants, keys and heads
+//! leave the cache in the step that changes them, and keys are wiped. Misses and refusals fall back
+//! to [`super::read`], which gives the reason.
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
 use allod_crypto::{Domain, ExtractedKey, SealedKey, SecretKey};
 
 use super::{
-    choice::{Candidate, Choice, Question},
-    held_view, parse_pseudonym, relationship_now,
+    choice::{Candidate, Choice, ReadRequest},
+    lent_field_view, parse_pseudonym, relationship_now,
 };
 use crate::{
     model::{
@@ -27,8 +27,8 @@ use crate::{
         relationship::{PeerRef, Relationship},
     },
     sharing::{
-        cell::{HeldCell, content_of, opened_cell, padding, record_key_of},
-        field_keys::field_key,
+        cell::{HeldCell, decode_content, derive_record_key, open_with_record_key, padding},
+        field_keys::load_field_key,
         grant::Grant,
     },
     step::{
@@ -38,7 +38,7 @@ use crate::{
         tx::{StepError, Tx},
     },
     wire::{
-        body::{CellContent, CellPlace},
+        body::{CellContent, CellContext},
         header::Hash,
     },
 };
@@ -67,37 +67,37 @@ struct Lender {
     log: LogId,
     head: Option<KnownHead>,
     /// Its grants that have not ended.
-    grants: Vec<Option<Held>>,
+    grants: Vec<Option<CachedGrant>>,
     /// The selectors by their text, so that a read needs one lookup.
-    places: HashMap<Box<str>, Vec<CachedSelector>>,
+    selectors: HashMap<Box<str>, Vec<CachedSelector>>,
     /// The rows that have changed since they were cached.
-    stale: Stale,
+    stale: StaleRows,
     size_bytes: usize,
 }
 
 #[derive(Default)]
-struct Stale {
+struct StaleRows {
     relationship: bool,
     head: bool,
     grants: BTreeSet<GrantId>,
 }
 
-struct Held {
+struct CachedGrant {
     grant: Grant,
     scoped: Scoped<GrantId>,
-    shown: String,
+    shown_id: String,
 }
 
 struct CachedSelector {
     /// The position of its grant in [`Lender::grants`].
     slot: usize,
     /// Its index in that grant.
-    place: u16,
-    keys: Keys,
+    index: u16,
+    keys: CachedKeys,
 }
 
 #[derive(Default)]
-enum Keys {
+enum CachedKeys {
     #[default]
     None,
     /// The key of a single field's cell, at one version.
@@ -113,7 +113,7 @@ enum Keys {
 /// A cached selector that covers the path of a read.
 #[derive(Clone, Copy)]
 struct Hit<'a> {
-    held: &'a Held,
+    held: &'a CachedGrant,
     selector: &'a CachedSelector,
     /// The record's pseudonym, if the selector is a column.
     record: Option<Pseudonym>,
@@ -124,7 +124,7 @@ struct Opened {
     /// `None` if the cell does not decrypt.
     content: Option<CellContent>,
     /// The key that was loaded for it, if none was cached.
-    new_keys: Option<Keys>,
+    new_keys: Option<CachedKeys>,
 }
 
 impl<'a> Hit<'a> {
@@ -132,13 +132,13 @@ impl<'a> Hit<'a> {
         Candidate {
             grant: &self.held.grant,
             scoped: self.held.scoped,
-            place: self.selector.place,
+            index: self.selector.index,
             record: self.record,
         }
     }
 
     fn load_key(&self, tx: &Tx<'_>, epoch: u32) -> StoreResult<Option<SecretKey>> {
-        field_key(tx, self.held.scoped, self.selector.place, epoch)
+        load_field_key(tx, self.held.scoped, self.selector.index, epoch)
     }
 
     /// Opens the cell of a single field. `None` if its key is gone. The associated data is only
@@ -149,8 +149,8 @@ impl<'a> Hit<'a> {
         cell: &HeldCell<'_>,
         aad: impl FnOnce() -> Vec<u8>,
     ) -> StoreResult<Option<Opened>> {
-        let open = |key: &SealedKey| content_of(&key.open(cell.sealed, padding(None)).ok()?);
-        if let Some(key) = self.selector.keys.of_cell(cell) {
+        let open = |key: &SealedKey| decode_content(&key.open(cell.sealed, padding(None)).ok()?);
+        if let Some(key) = self.selector.keys.cell_key(cell) {
             return Ok(Some(Opened {
                 content: open(key),
                 new_keys: None,
@@ -160,12 +160,12 @@ impl<'a> Hit<'a> {
         let Some(field_key) = self.load_key(tx, cell.epoch)? else {
             return Ok(None);
         };
-        let key = SealedKey::of(&field_key, Domain::Cell, &aad(), cell.sealed)
+        let key = SealedKey::derive(&field_key, Domain::Cell, &aad(), cell.sealed)
             .ok()
             .map(Box::new);
         Ok(Some(Opened {
             content: key.as_deref().and_then(open),
-            new_keys: key.map(|key| Keys::of_one(cell, key)),
+            new_keys: key.map(|key| CachedKeys::for_cell(cell, key)),
         }))
     }
 
@@ -178,14 +178,14 @@ impl<'a> Hit<'a> {
         aad: impl Fn() -> Vec<u8>,
     ) -> StoreResult<Option<Opened>> {
         let open = |key: &ExtractedKey| {
-            opened_cell(
-                &record_key_of(key, record),
+            open_with_record_key(
+                &derive_record_key(key, record),
                 Some(record),
                 &aad(),
                 cell.sealed,
             )
         };
-        if let Some(key) = self.selector.keys.of_column(cell.epoch) {
+        if let Some(key) = self.selector.keys.column_key(cell.epoch) {
             return Ok(Some(Opened {
                 content: open(key),
                 new_keys: None,
@@ -198,13 +198,13 @@ impl<'a> Hit<'a> {
         let key = field_key.extracted();
         Ok(Some(Opened {
             content: open(&key),
-            new_keys: Some(Keys::Column(vec![(cell.epoch, key)])),
+            new_keys: Some(CachedKeys::Column(vec![(cell.epoch, key)])),
         }))
     }
 }
 
 /// A value that was read, with the grant and selector that allowed it.
-pub struct Reading {
+pub struct CachedRead {
     /// The value, with its origin.
     pub view: FieldView,
     /// The grant that allowed the read.
@@ -213,7 +213,7 @@ pub struct Reading {
     pub selector: u16,
 }
 
-/// The result of [`ReadCache::peer`].
+/// The result of [`ReadCache::find_peer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CachedPeer {
     /// The relationship with the peer.
@@ -225,17 +225,17 @@ pub struct CachedPeer {
 impl ReadCache {
     /// Looks up a peer by petname, and caches it if it fits. On `None` the caller reads from the
     /// store.
-    pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> StoreResult<Option<CachedPeer>> {
+    pub fn find_peer(&mut self, tx: &Tx<'_>, petname: &str) -> StoreResult<Option<CachedPeer>> {
         if let Some(id) = self.names.get(petname)
             && let Some(peer) = self.peers.get(id)
-            && peer.stale.is_nothing()
+            && peer.stale.is_empty()
             && peer.petname == petname
         {
-            return Ok(Some(peer.as_asked(*id)));
+            return Ok(Some(peer.to_cached_peer(*id)));
         }
 
         // This step's writes may still be dropped, so they must not be cached.
-        if tx.written() != (0, 0) {
+        if tx.write_totals() != (0, 0) {
             return Ok(None);
         }
 
@@ -246,7 +246,7 @@ impl ReadCache {
                 None => return Ok(None),
             },
         };
-        if !self.freshen(tx, id)? && !self.load(tx, id)? {
+        if !self.reload_stale(tx, id)? && !self.load(tx, id)? {
             return Ok(None);
         }
         let Some(peer) = self.peers.get(&id) else {
@@ -256,7 +256,7 @@ impl ReadCache {
             return Ok(None);
         }
 
-        let cached = peer.as_asked(id);
+        let cached = peer.to_cached_peer(id);
         if !self.names.contains_key(petname) {
             self.names.insert(petname.to_owned(), id);
         }
@@ -275,7 +275,7 @@ impl ReadCache {
         path: &FieldPath,
         purpose: Option<&Purpose>,
         peer_now: Option<Timestamp>,
-    ) -> StoreResult<Option<Reading>> {
+    ) -> StoreResult<Option<CachedRead>> {
         let Some(peer) = self.peers.get_mut(&id) else {
             return Ok(None);
         };
@@ -292,7 +292,7 @@ impl ReadCache {
             .chain(column_text.iter().flat_map(|text| peer.hits(text, record)));
 
         let candidates = hits.clone().map(|hit| hit.candidate());
-        let question = Question {
+        let question = ReadRequest {
             peer: &peer.petname,
             path,
             purpose,
@@ -309,7 +309,7 @@ impl ReadCache {
         let hit = hits
             .nth(position)
             .expect("the choice is one of the candidates");
-        let cell = HeldCell::read(&stored)?;
+        let cell = HeldCell::decode(&stored)?;
         let selector_text = match column_text.as_deref() {
             Some(column_text) if hit.record.is_some() => column_text,
             _ => &text,
@@ -326,16 +326,16 @@ impl ReadCache {
             content.ok_or_else(|| StoreFault::damaged("a cell that was held does not open"))?;
 
         let slot = hit.selector.slot;
-        let index = hit.selector.place;
+        let index = hit.selector.index;
         let grant = hit.held.grant.id;
-        let shown_id = hit.held.shown.clone();
+        let shown_id = hit.held.shown_id.clone();
         drop(hits);
         if let Some(keys) = new_keys {
-            peer.keep(selector_text, slot, index, keys);
+            peer.cache_keys(selector_text, slot, index, keys);
         }
 
-        let view = held_view(&peer.petname, shown_id, text, content, cell.version);
-        Ok(Some(Reading {
+        let view = lent_field_view(&peer.petname, shown_id, text, content, cell.version);
+        Ok(Some(CachedRead {
             view,
             grant,
             selector: index,
@@ -344,38 +344,40 @@ impl ReadCache {
 
     /// How many keys are cached.
     #[must_use]
-    pub fn keys(&self) -> usize {
+    pub fn key_count(&self) -> usize {
         self.peers
             .values()
-            .flat_map(|peer| peer.places.values().flatten())
+            .flat_map(|peer| peer.selectors.values().flatten())
             .map(|selector| selector.keys.count())
             .sum()
     }
 
     /// Invalidates everything that a step's writes touch.
-    pub fn forget(&mut self, writes: &Batch) {
+    pub fn invalidate(&mut self, writes: &Batch) {
         if self.peers.is_empty() {
             return;
         }
         for (key, _) in writes.writes() {
-            let Some(table) = Table::of(key) else {
+            let Some(table) = Table::from_key(key) else {
                 continue;
             };
 
-            let id_at = |offset| Key::from_stored(key.to_vec()).sixteen(offset);
+            let id_at = |offset| Key::from_stored(key.to_vec()).id_at(offset);
             match table {
                 Table::Petnames => self.names.clear(),
-                Table::Relationships => self.stale(id_at(0), |peer| peer.stale.relationship = true),
-                Table::TheirLogs => self.stale(id_at(0), |peer| peer.stale.head = true),
+                Table::Relationships => {
+                    self.update_peer(id_at(0), |peer| peer.stale.relationship = true)
+                }
+                Table::TheirLogs => self.update_peer(id_at(0), |peer| peer.stale.head = true),
                 Table::Grants | Table::EndedGrants => {
                     let grant = GrantId::from_bytes(id_at(16));
-                    self.stale(id_at(0), |peer| peer.drop_grant(grant));
+                    self.update_peer(id_at(0), |peer| peer.drop_grant(grant));
                 }
                 Table::FieldKeys => {
                     if let Some((id, grant)) =
                         self.grants.get(&Scoped::from_stored(id_at(0))).copied()
                     {
-                        self.stale(*id.as_bytes(), |peer| peer.drop_keys(grant));
+                        self.update_peer(*id.as_bytes(), |peer| peer.drop_keys(grant));
                     }
                 }
                 _ => {}
@@ -384,7 +386,7 @@ impl ReadCache {
     }
 
     /// Changes a cached peer, and keeps the cache's total size correct.
-    fn stale(&mut self, id: [u8; 16], change: impl FnOnce(&mut Lender)) {
+    fn update_peer(&mut self, id: [u8; 16], change: impl FnOnce(&mut Lender)) {
         if let Some(peer) = self.peers.get_mut(&RelationshipId::from_bytes(id)) {
             self.size_bytes -= peer.size_bytes;
             change(peer);
@@ -393,7 +395,7 @@ impl ReadCache {
     }
 
     /// Reloads a peer's stale rows. `false` if the peer is not cached.
-    fn freshen(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
+    fn reload_stale(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
         let Some(peer) = self.peers.get_mut(&id) else {
             return Ok(false);
         };
@@ -406,7 +408,7 @@ impl ReadCache {
         }
 
         if peer.stale.head {
-            let Some(their_log) = tx.get::<log::TheirLog>(&Key::their_log(id))? else {
+            let Some(their_log) = tx.get::<log::PeerLog>(&Key::their_log(id))? else {
                 return Ok(false);
             };
             peer.head = their_log.head;
@@ -442,21 +444,21 @@ impl ReadCache {
             return Ok(false);
         };
 
-        let head = log::theirs(tx, &relationship)?.head;
+        let head = log::load_peer(tx, &relationship)?.head;
         let mut peer = Lender {
             petname: relationship.petname.clone(),
             state: relationship.state,
             dialable: relationship.can_be_dialled(),
             tag: relationship.tag,
-            log: relationship.their_log,
+            log: relationship.their_first_log,
             head,
             grants: Vec::new(),
-            places: HashMap::new(),
-            stale: Stale::default(),
+            selectors: HashMap::new(),
+            stale: StaleRows::default(),
             size_bytes: PEER_BYTES,
         };
 
-        for grant in Grant::open_with(tx, id)? {
+        for grant in Grant::load_open_with(tx, id)? {
             if may_be_cached(&grant) {
                 self.grants.insert(grant.scoped(), (id, grant.id));
                 peer.add(grant);
@@ -492,8 +494,8 @@ impl ReadCache {
     }
 }
 
-impl Stale {
-    fn is_nothing(&self) -> bool {
+impl StaleRows {
+    fn is_empty(&self) -> bool {
         !self.relationship && !self.head && self.grants.is_empty()
     }
 }
@@ -505,7 +507,7 @@ impl Lender {
         text: &str,
         record: Option<Pseudonym>,
     ) -> impl Iterator<Item = Hit<'a>> + Clone + use<'a> {
-        let selectors = self.places.get(text).into_iter().flatten();
+        let selectors = self.selectors.get(text).into_iter().flatten();
         selectors.filter_map(move |selector| {
             let held = self.grants[selector.slot].as_ref()?;
             Some(Hit {
@@ -519,20 +521,20 @@ impl Lender {
     /// The associated data to which a cell of this lender is bound.
     fn cell_aad(&self, hit: &Hit<'_>, cell: &HeldCell<'_>, selector_text: &str) -> Vec<u8> {
         let grant = &hit.held.grant;
-        let binding = CellPlace {
+        let binding = CellContext {
             relationship: &self.tag,
             log: self.log,
             grant: grant.id,
-            selector: grant.selector(hit.selector.place),
+            selector: grant.selector(hit.selector.index),
             record: hit.record,
             epoch: cell.epoch,
             version: cell.version,
             agreement: &grant.agreement,
         };
-        binding.aad_of(&[selector_text.as_bytes()])
+        binding.aad_with_selector_text(&[selector_text.as_bytes()])
     }
 
-    fn as_asked(&self, id: RelationshipId) -> CachedPeer {
+    fn to_cached_peer(&self, id: RelationshipId) -> CachedPeer {
         CachedPeer {
             id,
             can_be_asked: self.state == PeerState::Paired && self.dialable,
@@ -545,21 +547,21 @@ impl Lender {
             .iter()
             .position(Option::is_none)
             .unwrap_or(self.grants.len());
-        for index in grant.live_selectors() {
+        for index in grant.live_indexes() {
             let text = grant.selector(index).text().into_boxed_str();
-            let selectors = self.places.entry(text).or_default();
+            let selectors = self.selectors.entry(text).or_default();
             selectors.reserve_exact(1);
             selectors.push(CachedSelector {
                 slot,
-                place: index,
-                keys: Keys::None,
+                index,
+                keys: CachedKeys::None,
             });
         }
 
         self.size_bytes += grant.selectors.len() * SELECTOR_BYTES;
-        let held = Held {
+        let held = CachedGrant {
             scoped: grant.scoped(),
-            shown: grant.shown.to_string(),
+            shown_id: grant.shown_id.to_string(),
             grant,
         };
         if slot == self.grants.len() {
@@ -579,12 +581,12 @@ impl Lender {
         };
 
         self.size_bytes -= held.grant.selectors.len() * SELECTOR_BYTES;
-        for index in held.grant.live_selectors() {
+        for index in held.grant.live_indexes() {
             let text = held.grant.selector(index).text();
-            if let Some(selectors) = self.places.get_mut(text.as_str()) {
+            if let Some(selectors) = self.selectors.get_mut(text.as_str()) {
                 selectors.retain(|selector| selector.slot != slot);
                 if selectors.is_empty() {
-                    self.places.remove(text.as_str());
+                    self.selectors.remove(text.as_str());
                 }
             }
         }
@@ -596,16 +598,16 @@ impl Lender {
             return;
         };
 
-        for index in held.grant.live_selectors() {
+        for index in held.grant.live_indexes() {
             let text = held.grant.selector(index).text();
-            let Some(selectors) = self.places.get_mut(text.as_str()) else {
+            let Some(selectors) = self.selectors.get_mut(text.as_str()) else {
                 continue;
             };
             for selector in selectors
                 .iter_mut()
                 .filter(|selector| selector.slot == slot)
             {
-                selector.keys = Keys::None;
+                selector.keys = CachedKeys::None;
             }
         }
     }
@@ -617,22 +619,22 @@ impl Lender {
     }
 
     /// Caches keys for the selector with this text, grant slot and index.
-    fn keep(&mut self, text: &str, slot: usize, index: u16, keys: Keys) {
-        let mut selectors = self.places.get_mut(text).into_iter().flatten();
+    fn cache_keys(&mut self, text: &str, slot: usize, index: u16, keys: CachedKeys) {
+        let mut selectors = self.selectors.get_mut(text).into_iter().flatten();
         let Some(selector) =
-            selectors.find(|selector| selector.slot == slot && selector.place == index)
+            selectors.find(|selector| selector.slot == slot && selector.index == index)
         else {
             return;
         };
         match (&mut selector.keys, keys) {
-            (Keys::Column(known), Keys::Column(more)) => known.extend(more),
+            (CachedKeys::Column(known), CachedKeys::Column(more)) => known.extend(more),
             (known, keys) => *known = keys,
         }
     }
 }
 
-impl Keys {
-    fn of_one(cell: &HeldCell<'_>, key: Box<SealedKey>) -> Self {
+impl CachedKeys {
+    fn for_cell(cell: &HeldCell<'_>, key: Box<SealedKey>) -> Self {
         Self::Cell {
             epoch: cell.epoch,
             version: cell.version,
@@ -648,7 +650,7 @@ impl Keys {
         }
     }
 
-    fn of_cell(&self, cell: &HeldCell<'_>) -> Option<&SealedKey> {
+    fn cell_key(&self, cell: &HeldCell<'_>) -> Option<&SealedKey> {
         match self {
             Self::Cell {
                 epoch,
@@ -659,7 +661,7 @@ impl Keys {
         }
     }
 
-    fn of_column(&self, epoch: u32) -> Option<&ExtractedKey> {
+    fn column_key(&self, epoch: u32) -> Option<&ExtractedKey> {
         match self {
             Self::Column(keys) => keys
                 .iter()

@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// One read, with what is known of its lender.
-pub(super) struct Question<'a> {
+pub(super) struct ReadRequest<'a> {
     pub(super) peer: &'a str,
     pub(super) path: &'a FieldPath,
     pub(super) purpose: Option<&'a Purpose>,
@@ -40,7 +40,7 @@ pub(super) struct Question<'a> {
 pub(super) struct Candidate<'a> {
     pub(super) grant: &'a Grant,
     pub(super) scoped: Scoped<GrantId>,
-    pub(super) place: u16,
+    pub(super) index: u16,
     pub(super) record: Option<Pseudonym>,
 }
 
@@ -52,7 +52,7 @@ pub(super) enum Choice {
     Live(usize),
 }
 
-impl Question<'_> {
+impl ReadRequest<'_> {
     /// Chooses the grant to read under, or refuses with the most informative reason.
     pub(super) fn choose<'a>(
         &self,
@@ -63,21 +63,21 @@ impl Question<'_> {
         let mut best = None;
         let mut live = None;
         for (position, candidate) in candidates.clone().enumerate() {
-            if !self.counts(&candidate) || self.barred(&candidate).is_some() {
+            if !self.matches_purpose(&candidate) || self.denial(&candidate).is_some() {
                 continue;
             }
 
             let Candidate {
                 grant,
                 scoped,
-                place: index,
+                index,
                 record,
             } = candidate;
             let previous_purpose = purpose.replace(&grant.purpose);
             if previous_purpose.is_some_and(|previous| *previous != grant.purpose) {
                 let peer = self.peer.to_owned();
                 let path = self.path.to_string();
-                let purposes = self.purposes(candidates);
+                let purposes = self.readable_purposes(candidates);
                 return Err(Refusal::SeveralPurposes {
                     peer,
                     path,
@@ -98,7 +98,7 @@ impl Question<'_> {
             // value lent once is as old as its grant.
             let follows = grant.mode == Mode::Follow;
             let received = if follows {
-                Some(HeldCell::read(&stored)?.received)
+                Some(HeldCell::decode(&stored)?.received)
             } else {
                 None
             };
@@ -115,22 +115,22 @@ impl Question<'_> {
                 path: self.path.to_string(),
             }
             .into()),
-            None => Err(self.refusal(candidates).into()),
+            None => Err(self.best_refusal(candidates).into()),
         }
     }
 
-    fn counts(&self, candidate: &Candidate<'_>) -> bool {
+    fn matches_purpose(&self, candidate: &Candidate<'_>) -> bool {
         self.purpose
             .is_none_or(|purpose| *purpose == candidate.grant.purpose)
     }
 
-    fn barred(&self, candidate: &Candidate<'_>) -> Option<Barred> {
-        why_not(candidate.grant, candidate.place, self.now, self.head)
+    fn denial(&self, candidate: &Candidate<'_>) -> Option<Denial> {
+        find_denial(candidate.grant, candidate.index, self.now, self.head)
     }
 
     /// The purposes for which the field may be read now, in alphabetical order.
-    fn purposes<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>>) -> String {
-        let readable = candidates.filter(|candidate| self.barred(candidate).is_none());
+    fn readable_purposes<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>>) -> String {
+        let readable = candidates.filter(|candidate| self.denial(candidate).is_none());
         let purposes: BTreeSet<&str> = readable
             .map(|candidate| candidate.grant.purpose.as_str())
             .collect();
@@ -138,26 +138,26 @@ impl Question<'_> {
     }
 
     /// The most informative reason why none of the candidates may be read.
-    fn refusal<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>> + Clone) -> Refusal {
+    fn best_refusal<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>> + Clone) -> Refusal {
         let peer = self.peer.to_owned();
         let path = self.path.to_string();
         let denial = candidates
             .clone()
-            .filter(|candidate| self.counts(candidate))
-            .filter_map(|candidate| self.barred(&candidate))
+            .filter(|candidate| self.matches_purpose(candidate))
+            .filter_map(|candidate| self.denial(&candidate))
             .max();
 
         match denial {
-            Some(Barred::Gift) => Refusal::IsGift {
+            Some(Denial::Gift) => Refusal::IsGift {
                 peer,
                 path,
                 kind: self.path.record.kind.to_string(),
             },
-            Some(Barred::TakenBack { at, by_us: true }) => Refusal::GivenBack { peer, path, at },
-            Some(Barred::TakenBack { at, by_us: false }) => Refusal::TakenBack { peer, path, at },
-            Some(Barred::Expired { at }) => Refusal::GrantExpired { peer, path, at },
-            Some(Barred::LeaseOver { heard, ended }) => Refusal::LeaseOver { peer, heard, ended },
-            None => match (self.purpose, self.purposes(candidates)) {
+            Some(Denial::Revoked { at, by_us: true }) => Refusal::GivenBack { peer, path, at },
+            Some(Denial::Revoked { at, by_us: false }) => Refusal::GrantRevoked { peer, path, at },
+            Some(Denial::Expired { at }) => Refusal::GrantExpired { peer, path, at },
+            Some(Denial::LeaseOver { heard, ended }) => Refusal::LeaseOver { peer, heard, ended },
+            None => match (self.purpose, self.readable_purposes(candidates)) {
                 (Some(purpose), purposes) if !purposes.is_empty() => Refusal::OtherPurpose {
                     peer,
                     path,
@@ -172,27 +172,27 @@ impl Question<'_> {
 
 /// Why a grant may not be read. If several grants refuse, the reason that sorts last is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Barred {
+pub(super) enum Denial {
     Gift,
-    TakenBack { at: Timestamp, by_us: bool },
+    Revoked { at: Timestamp, by_us: bool },
     Expired { at: Timestamp },
     LeaseOver { ended: Timestamp, heard: Timestamp },
 }
 
 /// Why this selector of a grant may not be read now, or `None` if it may. A grant begins when it
 /// arrives, whatever its lender's clock showed.
-pub(super) fn why_not(
+pub(super) fn find_denial(
     grant: &Grant,
     index: u16,
     now: Timestamp,
     head: Option<KnownHead>,
-) -> Option<Barred> {
+) -> Option<Denial> {
     if grant.mode == Mode::Give {
-        return Some(Barred::Gift);
+        return Some(Denial::Gift);
     }
 
-    if let Some(at) = grant.lent(index).and_then(|lent| lent.taken_back) {
-        return Some(Barred::TakenBack {
+    if let Some(at) = grant.lent_at(index).and_then(|lent| lent.revoked_at) {
+        return Some(Denial::Revoked {
             at,
             by_us: grant.given_back && grant.ended_at() == Some(at),
         });
@@ -200,24 +200,24 @@ pub(super) fn why_not(
 
     match grant.ended {
         Some(Ended::Revoked { at }) => {
-            return Some(Barred::TakenBack {
+            return Some(Denial::Revoked {
                 at,
                 by_us: grant.given_back,
             });
         }
-        Some(Ended::Expired { at }) => return Some(Barred::Expired { at }),
+        Some(Ended::Expired { at }) => return Some(Denial::Expired { at }),
         None => {}
     }
 
     if let Some(at) = grant.not_after.filter(|end| now >= *end) {
-        return Some(Barred::Expired { at });
+        return Some(Denial::Expired { at });
     }
 
     if grant.lease_ms.is_some() {
         let end = grant.lease_until(head.map(|head| (head.at, head.until)));
         if end.is_none_or(|end| now > end) {
             let head_at = head.map_or(grant.not_before, |head| head.at);
-            return Some(Barred::LeaseOver {
+            return Some(Denial::LeaseOver {
                 heard: head_at,
                 ended: end.unwrap_or(head_at),
             });

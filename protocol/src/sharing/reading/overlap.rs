@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// The fields of a contact that make its address.
-const ADDRESS: [&str; 7] = [
+const ADDRESS_FIELDS: [&str; 7] = [
     "street",
     "address_extra",
     "post_office_box",
@@ -33,23 +33,23 @@ const ADDRESS: [&str; 7] = [
 ];
 
 /// What has to come from one grant: a kind, a record or all, and a field or the whole address.
-type Whole<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
+type FieldGroup<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
 
 /// A grant's position in its lender's log, and its start for those that an older release stored
 /// without one.
 type Rank = (u64, Timestamp);
 
-fn is_of_address(kind: &str, field: &str) -> bool {
-    matches!(kind, "contact" | "address") && ADDRESS.contains(&field)
+fn is_address_field(kind: &str, field: &str) -> bool {
+    matches!(kind, "contact" | "address") && ADDRESS_FIELDS.contains(&field)
 }
 
 pub(crate) fn is_address_part(path: &FieldPath) -> bool {
-    is_of_address(path.record.kind.as_str(), path.field.as_str())
+    is_address_field(path.record.kind.as_str(), path.field.as_str())
 }
 
 /// The fields among these that make an address together with a field of another grant, each with
 /// its own grant.
-pub(crate) fn from_several_loans<'p>(
+pub(crate) fn mixed_address_parts<'p>(
     read: &[(&'p FieldPath, GrantId)],
 ) -> Vec<(&'p FieldPath, GrantId)> {
     let is_part = |(path, _): &(&FieldPath, GrantId)| is_address_part(path);
@@ -66,12 +66,12 @@ pub(crate) fn from_several_loans<'p>(
 ///
 /// # Errors
 /// [`Refusal::MixedAddress`] if a part that was lent once stands beside a part of another grant.
-pub(crate) fn require_whole(
+pub(crate) fn require_consistent_address(
     tx: &Tx<'_>,
     lender: &Relationship,
     read: &[(&FieldPath, GrantId)],
 ) -> StepResult<()> {
-    for (path, id) in from_several_loans(read) {
+    for (path, id) in mixed_address_parts(read) {
         if Grant::find(tx, lender.id, id)?.is_some_and(|grant| grant.mode == Mode::Once) {
             return Err(Refusal::MixedAddress {
                 peer: lender.petname.clone(),
@@ -83,10 +83,10 @@ pub(crate) fn require_whole(
     Ok(())
 }
 
-fn whole_of(selector: &Selector) -> Whole<'_> {
+fn group_of(selector: &Selector) -> FieldGroup<'_> {
     let kind = selector.kind().as_str();
     let field = selector.field().as_str();
-    let is_address = is_of_address(kind, field);
+    let is_address = is_address_field(kind, field);
     let record = if let Selector::Field(path) = selector {
         Some(&path.record.id)
     } else {
@@ -97,7 +97,7 @@ fn whole_of(selector: &Selector) -> Whole<'_> {
 
 /// For each of these readable grants, the indexes of the selectors whose values count. A grant
 /// without a copy retains all of its own.
-pub(super) fn current(grants: &[&Grant]) -> Vec<Vec<u16>> {
+pub(super) fn current_selectors(grants: &[&Grant]) -> Vec<Vec<u16>> {
     let mut current = vec![Vec::new(); grants.len()];
     // By purpose and group: the latest `once` grant, with its selectors of that group.
     let mut latest_once = BTreeMap::<_, (Rank, usize, Vec<u16>)>::new();
@@ -106,7 +106,7 @@ pub(super) fn current(grants: &[&Grant]) -> Vec<Vec<u16>> {
 
     for (position, grant) in grants.iter().enumerate() {
         if grant.mode == Mode::Reference || grants.len() == 1 {
-            current[position] = grant.live_selectors();
+            current[position] = grant.live_indexes();
             continue;
         }
 
@@ -147,11 +147,11 @@ pub(super) fn current(grants: &[&Grant]) -> Vec<Vec<u16>> {
 }
 
 /// The indexes of a grant's live selectors, by their group.
-fn group_selectors(grant: &Grant) -> BTreeMap<Whole<'_>, Vec<u16>> {
+fn group_selectors(grant: &Grant) -> BTreeMap<FieldGroup<'_>, Vec<u16>> {
     let mut groups = BTreeMap::<_, Vec<_>>::new();
-    for index in grant.live_selectors() {
+    for index in grant.live_indexes() {
         groups
-            .entry(whole_of(grant.selector(index)))
+            .entry(group_of(grant.selector(index)))
             .or_default()
             .push(index);
     }

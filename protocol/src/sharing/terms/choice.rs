@@ -4,10 +4,10 @@
 
 use std::cmp::Reverse;
 
-use super::{AgreementId, Negotiation, Proposal, State, check_parties, propose};
+use super::{AgreementId, Negotiation, NegotiationState, Proposal, check_parties, propose};
 use crate::{
     model::{id::AskId, purpose::Purpose, refusal::Refusal},
-    peer::{about, capabilities::peer_reads, case::Case, relationship::Relationship},
+    peer::{capabilities::peer_reads, case::Case, relationship::Relationship, subject},
     sharing::{
         agent::Agent,
         agreement,
@@ -31,18 +31,18 @@ use crate::{
 
 /// The terms of a grant that is about to be made.
 #[derive(Clone, Debug)]
-pub struct Choice {
+pub struct TermsChoice {
     /// The person's own terms for it.
-    pub mine: sets::Set,
+    pub preferred: sets::ClauseSet,
     /// The terms that came with the ask.
-    pub theirs: Option<Vec<Clause>>,
+    pub asked: Option<Vec<Clause>>,
     /// Whether they can be used yet.
-    pub standing: Standing,
+    pub status: TermsStatus,
 }
 
 /// How far the chosen terms are from being usable for the grant.
 #[derive(Clone, Debug)]
-pub enum Standing {
+pub enum TermsStatus {
     /// The built-in agreement applies, and it needs no signature.
     BuiltIn,
     /// They were proposed, and may already be signed.
@@ -66,22 +66,22 @@ pub(super) fn choose(
     purpose: &Purpose,
     ask: Option<&Ask>,
     named: Option<&str>,
-) -> StepResult<Choice> {
+) -> StepResult<TermsChoice> {
     let asked = ask
         .and_then(|ask| ask.terms.clone())
         .map(|text| text.clauses);
     if named.is_some_and(|name| name != BUILT_IN) {
         check_parties(tx, peer)?;
-    } else if about::is_companys(tx)? || Agent::is(tx, peer)? {
-        return Ok(Choice {
-            mine: sets::named(tx, BUILT_IN)?,
-            theirs: asked,
-            standing: Standing::BuiltIn,
+    } else if subject::is_company(tx)? || Agent::is_agent(tx, peer)? {
+        return Ok(TermsChoice {
+            preferred: sets::load(tx, BUILT_IN)?,
+            asked,
+            status: TermsStatus::BuiltIn,
         });
     }
 
     // Signed agreements come first, and the newest first among equals.
-    let mut proposals = Proposal::with(tx, peer.id)?;
+    let mut proposals = Proposal::load_all_with(tx, peer.id)?;
     proposals.retain(|proposal| !proposal.has_lapsed(tx.wall()));
     proposals.sort_by_key(|proposal| {
         (
@@ -115,31 +115,31 @@ pub(super) fn choose(
         }),
     };
 
-    let can_sign = peer.their_profile.kind == NodeKind::Vendor
+    let can_sign = peer.their_profile.kind == NodeKind::Company
         && peer_reads(tx, peer.id, (Negotiation::KIND, 1), &Extras::default())?;
     let standing = match found {
-        Some(proposal) => Standing::Proposed(Box::new(proposal.clone())),
-        None if differing.is_none() && preferred.name == BUILT_IN => Standing::BuiltIn,
+        Some(proposal) => TermsStatus::Proposed(Box::new(proposal.clone())),
+        None if differing.is_none() && preferred.name == BUILT_IN => TermsStatus::BuiltIn,
         // A company must not get round the person's terms by calling itself a person or an
         // assistant.
-        None if !can_sign => Standing::CannotSign,
-        None if differing.is_some() => Standing::Differs,
+        None if !can_sign => TermsStatus::CannotSign,
+        None if differing.is_some() => TermsStatus::Differs,
         None => {
             let is_listed = sets::code_of(&preferred.clauses)
                 .is_some_and(|code| peer.their_terms.0.contains(&code));
             let is_asked = asked
                 .as_ref()
                 .is_some_and(|asked| are_same(asked, &preferred.clauses));
-            Standing::Unsent {
+            TermsStatus::Unsent {
                 is_announced: is_listed || is_asked,
             }
         }
     };
 
-    Ok(Choice {
-        mine: preferred,
-        theirs: asked,
-        standing,
+    Ok(TermsChoice {
+        preferred,
+        asked,
+        status: standing,
     })
 }
 
@@ -150,13 +150,13 @@ fn preferred_terms(
     proposals: &[Proposal],
     purpose: &Purpose,
     named: Option<&str>,
-) -> StepResult<sets::Set> {
+) -> StepResult<sets::ClauseSet> {
     match named {
         Some(id) if id.starts_with(AgreementId::PREFIX) => {
-            let agreed = Proposal::by_agreement(proposals.to_vec(), id)?;
+            let agreed = Proposal::pick_by_agreement_id(proposals.to_vec(), id)?;
             Ok(agreed.agreed_set().expect("it is signed"))
         }
-        Some(name) => sets::named(tx, name),
+        Some(name) => sets::load(tx, name),
         None => {
             let default = sets::default_for(tx, purpose)?;
             if default.name != BUILT_IN {
@@ -179,9 +179,9 @@ impl Proposal {
     }
 
     /// The signed clauses as a set that is named after the agreement. `None` until it is accepted.
-    fn agreed_set(&self) -> Option<sets::Set> {
-        Some(sets::Set {
-            name: AgreementId::of(&self.agreement?).to_string(),
+    fn agreed_set(&self) -> Option<sets::ClauseSet> {
+        Some(sets::ClauseSet {
+            name: AgreementId::from_hash(&self.agreement?).to_string(),
             clauses: self.body.text().clauses.clone(),
         })
     }
@@ -202,36 +202,36 @@ pub(crate) fn agreement_for(
     let choice = choose(tx, peer, purpose, ask.as_ref(), named)?;
 
     let peer = peer.petname.clone();
-    let refusal = match choice.standing {
-        Standing::BuiltIn => return Ok(agreement::built_in()),
-        Standing::Proposed(proposal) => match (proposal.agreement, proposal.body.state()) {
+    let refusal = match choice.status {
+        TermsStatus::BuiltIn => return Ok(agreement::built_in_hash()),
+        TermsStatus::Proposed(proposal) => match (proposal.agreement, proposal.body.state()) {
             (Some(hash), _) => return Ok(hash),
-            (_, State::Declined) => Refusal::TermsDeclined { peer },
-            (_, State::Countered) => Refusal::TermsDiffer {
+            (_, NegotiationState::Declined) => Refusal::TermsDeclined { peer },
+            (_, NegotiationState::Countered) => Refusal::TermsDiffer {
                 peer,
-                id: proposal.shown.to_string(),
+                id: proposal.shown_id.to_string(),
             },
             _ => Refusal::TermsAwaited {
                 peer,
-                id: proposal.shown.to_string(),
+                id: proposal.shown_id.to_string(),
             },
         },
-        Standing::Unsent { .. } => Refusal::TermsNotSigned {
+        TermsStatus::Unsent { .. } => Refusal::TermsNotSigned {
             peer,
-            name: choice.mine.name,
+            name: choice.preferred.name,
         },
-        Standing::Differs => Refusal::TermsDiffer {
+        TermsStatus::Differs => Refusal::TermsDiffer {
             peer,
-            id: ask.map(|ask| ask.shown.to_string()).unwrap_or_default(),
+            id: ask.map(|ask| ask.shown_id.to_string()).unwrap_or_default(),
         },
-        Standing::CannotSign => Refusal::TermsCannotBeSigned { peer },
+        TermsStatus::CannotSign => Refusal::TermsCannotBeSigned { peer },
     };
     Err(StepError::Refused(refusal))
 }
 
 /// A grant that is about to be made.
 #[derive(Clone, Debug)]
-pub enum Loan {
+pub enum PlannedGrant {
     /// It answers the ask with this id prefix.
     Asked(String),
     /// The person lends without being asked.
@@ -245,37 +245,45 @@ pub enum Loan {
 
 /// Determines which terms a grant would use.
 #[derive(Debug)]
-pub struct Choose {
+pub struct ChooseTerms {
     /// The grant that is about to be made.
-    pub loan: Loan,
+    pub grant: PlannedGrant,
     /// The name of a set or the id of an agreement. `None` selects the person's default.
     pub named: Option<String>,
     /// Whether to propose the terms if they have not been proposed yet.
     pub propose: bool,
 }
 
-impl Task for Choose {
-    type Output = Choice;
+impl Task for ChooseTerms {
+    type Output = TermsChoice;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Choice> {
-        let (peer, purpose, ask) = match self.loan {
-            Loan::Asked(id) => {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<TermsChoice> {
+        let (peer, purpose, ask) = match self.grant {
+            PlannedGrant::Asked(id) => {
                 let ask = if self.propose {
-                    ask::open_to_us(tx, &id)?
+                    ask::find_open_incoming(tx, &id)?
                 } else {
-                    Ask::named(tx, &id)?
+                    Ask::find_by_prefix(tx, &id)?
                 };
                 let peer = Relationship::load(tx, ask.relationship)?;
                 (peer, ask.purpose.clone(), Some(ask))
             }
-            Loan::Unasked { peer, purpose } => (Relationship::named(tx, &peer)?, purpose, None),
+            PlannedGrant::Unasked { peer, purpose } => {
+                (Relationship::resolve(tx, &peer)?, purpose, None)
+            }
         };
 
         let mut choice = choose(tx, &peer, &purpose, ask.as_ref(), self.named.as_deref())?;
-        if self.propose && matches!(choice.standing, Standing::Unsent { .. }) {
+        if self.propose && matches!(choice.status, TermsStatus::Unsent { .. }) {
             let ask = ask.filter(|ask| ask.terms.is_some()).map(|ask| ask.id);
-            let proposal = propose(tx, &peer.petname, choice.mine.clauses.clone(), ask, None)?;
-            choice.standing = Standing::Proposed(Box::new(proposal));
+            let proposal = propose(
+                tx,
+                &peer.petname,
+                choice.preferred.clauses.clone(),
+                ask,
+                None,
+            )?;
+            choice.status = TermsStatus::Proposed(Box::new(proposal));
         }
         Ok(choice)
     }

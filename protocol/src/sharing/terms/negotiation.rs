@@ -9,7 +9,7 @@ use super::ProposalId;
 use crate::{
     model::{id::AskId, time::Timestamp},
     peer::relationship::Relationship,
-    sharing::clauses::{Text, fits, text_bytes},
+    sharing::clauses::{TermsText, encode_for_hash, is_within_limits},
     wire::{
         extras::{DomainProof, WithinLimits},
         header::Hash,
@@ -26,20 +26,20 @@ const TIME_MAX: Timestamp = Timestamp::from_millis(253_370_764_800_000);
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Negotiation {
     /// The text that the person proposed.
-    pub first: Text,
+    pub first: TermsText,
     /// The company's counter-offer, if it made one.
-    pub counter: Option<Text>,
+    pub counter: Option<TermsText>,
     /// The ask whose terms this answers. Those terms count as the company's one counter-offer.
     pub ask: Option<AskId>,
     /// No grant begins under the agreement after this time.
     pub until: Option<Timestamp>,
     /// The signed steps, from one to four.
-    pub steps: Vec<Step>,
+    pub steps: Vec<SignedStep>,
 }
 
 /// One signed step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Step {
+pub struct SignedStep {
     /// What it does.
     pub verb: Verb,
     /// The time on its signer's clock.
@@ -66,7 +66,7 @@ pub enum Verb {
 
 /// The state of a negotiation. After a declined counter-offer the first text is proposed again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum NegotiationState {
     /// The first text waits for the company's answer.
     Proposed,
     /// A counter-offer waits for the person's answer.
@@ -131,7 +131,7 @@ pub struct Parties {
 impl Parties {
     /// The two sides of a relationship.
     #[must_use]
-    pub fn of(peer: &Relationship, we_are_the_person: bool) -> Self {
+    pub fn new(peer: &Relationship, we_are_the_person: bool) -> Self {
         let ours = Party {
             role: peer.side.role(),
             key: peer.my_key().to_bytes(),
@@ -165,12 +165,12 @@ impl Parties {
 
 /// The hash by which a statement names a text.
 #[must_use]
-pub fn text_hash(text: &Text) -> Hash {
-    sha256(&[b"allod/terms-text/1", &text_bytes(text)])
+pub fn text_hash(text: &TermsText) -> Hash {
+    sha256(&[b"allod/terms-text/1", &encode_for_hash(text)])
 }
 
 /// Whether `signature` is that of `key` over `bytes`, under this domain separator.
-pub(super) fn is_signed(
+pub(super) fn is_valid_signature(
     key: [u8; 32],
     domain: &'static str,
     bytes: &[u8],
@@ -190,7 +190,7 @@ impl Negotiation {
         self.first.salt.into()
     }
 
-    fn verbs_in(&self, round: usize) -> &'static [Verb] {
+    fn allowed_verbs(&self, round: usize) -> &'static [Verb] {
         use Verb::{Accept, Counter, Decline, Proffer};
         let earlier: Vec<_> = self.steps[..round].iter().map(|step| step.verb).collect();
         match earlier[..] {
@@ -204,22 +204,22 @@ impl Negotiation {
     /// The actions allowed as the next step. Empty once the negotiation is over.
     #[must_use]
     pub fn next_verbs(&self) -> &'static [Verb] {
-        self.verbs_in(self.steps.len())
+        self.allowed_verbs(self.steps.len())
     }
 
     /// The state after the last step.
     #[must_use]
-    pub fn state(&self) -> State {
+    pub fn state(&self) -> NegotiationState {
         match self.steps.last().map(|step| step.verb) {
-            Some(Verb::Accept) => State::Accepted,
-            Some(Verb::Counter) => State::Countered,
-            _ if self.next_verbs().is_empty() => State::Declined,
-            _ => State::Proposed,
+            Some(Verb::Accept) => NegotiationState::Accepted,
+            Some(Verb::Counter) => NegotiationState::Countered,
+            _ if self.next_verbs().is_empty() => NegotiationState::Declined,
+            _ => NegotiationState::Proposed,
         }
     }
 
     /// The text that the step of this round is about.
-    fn text_in(&self, round: usize) -> &Text {
+    fn text_in(&self, round: usize) -> &TermsText {
         match (round, &self.counter) {
             (1 | 2, Some(counter)) => counter,
             _ => &self.first,
@@ -229,14 +229,14 @@ impl Negotiation {
     /// The round in which the text that is now open or accepted was offered.
     fn offered_in(&self) -> usize {
         match (self.state(), self.steps.len()) {
-            (State::Countered, _) | (State::Accepted, 3) => 1,
+            (NegotiationState::Countered, _) | (NegotiationState::Accepted, 3) => 1,
             _ => 0,
         }
     }
 
     /// The text that is now open or accepted.
     #[must_use]
-    pub fn text(&self) -> &Text {
+    pub fn text(&self) -> &TermsText {
         self.text_in(self.offered_in())
     }
 
@@ -278,7 +278,7 @@ impl Negotiation {
         sign: impl Fn(&[u8]) -> [u8; 64],
     ) -> Vec<u8> {
         let round = self.steps.len();
-        self.steps.push(Step {
+        self.steps.push(SignedStep {
             verb,
             at,
             signature: Vec::new(),
@@ -292,7 +292,7 @@ impl Negotiation {
     /// Whether each step is allowed after those before it, and signed by the side whose turn it
     /// was.
     #[must_use]
-    pub fn verifies(&self, parties: &Parties) -> bool {
+    pub fn is_valid(&self, parties: &Parties) -> bool {
         let has_counter_step = self.steps.iter().any(|step| step.verb == Verb::Counter);
         if self.counter.is_some() != has_counter_step {
             return false;
@@ -308,8 +308,8 @@ impl Negotiation {
     fn is_step_valid(&self, parties: &Parties, round: usize, statement: &[u8]) -> bool {
         let step = &self.steps[round];
         let signer = parties.signer(round);
-        if !self.verbs_in(round).contains(&step.verb)
-            || !is_signed(signer.key, SIGNED_AS, statement, &step.signature)
+        if !self.allowed_verbs(round).contains(&step.verb)
+            || !is_valid_signature(signer.key, SIGNED_AS, statement, &step.signature)
         {
             return false;
         }
@@ -320,7 +320,7 @@ impl Negotiation {
         let is_companys_step = round % 2 == 1;
         let vouched = DomainSignature::statement(&domain.domain, parties, statement);
         is_companys_step
-            && is_signed(
+            && is_valid_signature(
                 domain.key,
                 DomainSignature::SIGNED_AS,
                 &vouched,
@@ -331,7 +331,7 @@ impl Negotiation {
     /// The agreement's hash, once a text is accepted.
     #[must_use]
     pub fn agreement(&self, parties: &Parties) -> Option<Hash> {
-        if self.state() != State::Accepted {
+        if self.state() != NegotiationState::Accepted {
             return None;
         }
         let statements = self.statements(parties);
@@ -352,15 +352,15 @@ impl Negotiation {
 
 impl WithinLimits for Negotiation {
     fn is_within_limits(&self) -> bool {
-        fits(&self.first)
-            && self.counter.as_ref().is_none_or(fits)
+        is_within_limits(&self.first)
+            && self.counter.as_ref().is_none_or(is_within_limits)
             && self.until.is_none_or(|until| until < TIME_MAX)
             && (1..=4).contains(&self.steps.len())
-            && self.steps.iter().all(Step::is_well_formed)
+            && self.steps.iter().all(SignedStep::is_well_formed)
     }
 }
 
-impl Step {
+impl SignedStep {
     fn is_well_formed(&self) -> bool {
         if self.signature.len() != 64 || self.at >= TIME_MAX {
             return false;

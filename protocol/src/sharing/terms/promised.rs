@@ -21,7 +21,7 @@ struct Promised(Vec<Vec<Clause>>);
 impl Coded for Promised {}
 
 fn key(peer: RelationshipId) -> Key {
-    Key::table(Table::Terms).and(peer.as_bytes()).and(&[0])
+    Key::table(Table::Terms).join(peer.as_bytes()).join(&[0])
 }
 
 /// Replaces what is promised to a peer, and signs those of its proposals that waited for it.
@@ -31,19 +31,19 @@ pub(crate) fn promise(
     texts: Vec<Vec<Clause>>,
 ) -> StepResult<()> {
     tx.put(&key(peer.id), &Promised(texts));
-    for mut proposal in Proposal::with(tx, peer.id)? {
+    for mut proposal in Proposal::load_all_with(tx, peer.id)? {
         proposal.sign_if_accepted(tx, peer)?;
     }
     Ok(())
 }
 
 /// Loads the texts that are promised to a peer.
-pub(super) fn to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Vec<Clause>>> {
+pub(super) fn load(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Vec<Clause>>> {
     Ok(tx.get::<Promised>(&key(peer))?.unwrap_or_default().0)
 }
 
 /// Deletes all that is promised to a peer.
-pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+pub(crate) fn delete(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     if tx.has(&key(peer))? {
         tx.delete(&key(peer));
     }

@@ -5,13 +5,13 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Negotiation, Parties, Proposal, negotiation::is_signed};
+use super::{Negotiation, Parties, Proposal, negotiation::is_valid_signature};
 use crate::{
     model::{id::GrantId, refusal::Refusal},
     peer::{
-        capabilities::unless_too_old,
+        capabilities::ignore_peer_too_old,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
         log,
         relationship::Relationship,
     },
@@ -63,7 +63,7 @@ pub fn statement(grant: &Granted, named: &[Recipient]) -> String {
         lines.push(format!("selector {selector}"));
     }
 
-    let NamedRecipients(named) = recipients::extra(named, &grant.selectors).unwrap_or_default();
+    let NamedRecipients(named) = recipients::to_extra(named, &grant.selectors).unwrap_or_default();
     for recipient in named {
         let indexes: Vec<_> = recipient.selectors.iter().map(u16::to_string).collect();
         lines.push(format!(
@@ -79,26 +79,30 @@ pub fn statement(grant: &Granted, named: &[Recipient]) -> String {
 /// The key of the row with the peer's signature of a grant.
 pub(super) fn key(grant: &Grant) -> Key {
     Key::table(Table::Terms)
-        .and(grant.relationship.as_bytes())
-        .and(grant.id.as_bytes())
+        .join(grant.relationship.as_bytes())
+        .join(grant.id.as_bytes())
 }
 
 /// Computes our signature of a grant. Ed25519 is deterministic, so it need not be stored.
-fn ours(tx: &Tx<'_>, peer: &Relationship, grant: &Grant) -> Vec<u8> {
-    let statement = statement(&grant.said(), &grant.recipients);
+fn own_signature(tx: &Tx<'_>, peer: &Relationship, grant: &Grant) -> Vec<u8> {
+    let statement = statement(&grant.to_body(), &grant.recipients);
     peer.sign(tx, SIGNED_AS, statement.as_bytes()).to_vec()
 }
 
 /// Sends our signature of a grant, if it is under signed terms.
-pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> StepResult<()> {
-    if agreement::is_built_in(&grant.agreement) || !peer.may_be_told() {
+pub(crate) fn send_signature(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &Grant,
+) -> StepResult<()> {
+    if agreement::is_built_in(&grant.agreement) || !peer.may_notify() {
         return Ok(());
     }
     let body = LoanSigned {
         grant: grant.id,
-        signature: ours(tx, peer, grant),
+        signature: own_signature(tx, peer, grant),
     };
-    unless_too_old(log::append(tx, peer, &body, None)).map(drop)
+    ignore_peer_too_old(log::append(tx, peer, &body, None)).map(drop)
 }
 
 impl WithinLimits for LoanSigned {
@@ -109,22 +113,23 @@ impl WithinLimits for LoanSigned {
 
 impl EntryHandler for LoanSigned {
     type Row = Grant;
-    const LINES: Lines = &[("log-terms-receipt", &[])];
+    const LINES: LogMessages = &[("log-terms-receipt", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
+    fn authorize(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         let Some(grant) = Grant::find(tx, peer.id, self.grant)? else {
             return Ok(None);
         };
 
-        let agreed = Proposal::agreed(tx, peer.id, grant.agreement)?;
+        let agreed = Proposal::find_by_agreement(tx, peer.id, grant.agreement)?;
         if !agreed.is_some_and(|agreed| covers(&agreed, &grant)) || tx.has(&key(&grant))? {
             return Ok(None);
         }
 
-        let statement = statement(&grant.said(), &grant.recipients);
+        let statement = statement(&grant.to_body(), &grant.recipients);
         let their_key = peer.their_key().to_bytes();
-        let is_valid = is_signed(their_key, SIGNED_AS, statement.as_bytes(), &self.signature);
+        let is_valid =
+            is_valid_signature(their_key, SIGNED_AS, statement.as_bytes(), &self.signature);
         Ok(is_valid.then_some(grant))
     }
 
@@ -136,17 +141,17 @@ impl EntryHandler for LoanSigned {
     ) -> StepResult<()> {
         tx.put(&key(&grant), entry.body());
         if grant.direction == Direction::Held {
-            sign(tx, peer, &grant)
+            send_signature(tx, peer, &grant)
         } else {
             Ok(())
         }
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        names.of_grant("log-terms-receipt", self.grant, [])
+    fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
+        names.grant_line("log-terms-receipt", self.grant, [])
     }
 
-    fn concerns(&self, grant: GrantId) -> bool {
+    fn concerns_grant(&self, grant: GrantId) -> bool {
         self.grant == grant
     }
 }
@@ -160,7 +165,7 @@ fn covers(agreed: &Proposal, grant: &Grant) -> bool {
 #[derive(Clone, Debug)]
 pub struct Receipt {
     /// The grant, as its entry states it.
-    pub loan: Granted,
+    pub grant: Granted,
     /// The recipients that the grant names. What was passed to them is left out.
     pub recipients: Vec<Recipient>,
     /// The lender is in `person`, and the holder in `company`.
@@ -176,35 +181,35 @@ pub struct Receipt {
 
 /// Makes the receipt of the grant with this id prefix.
 #[derive(Debug)]
-pub struct Issue(pub String);
+pub struct IssueReceipt(pub String);
 
-impl Task for Issue {
+impl Task for IssueReceipt {
     type Output = Receipt;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Receipt> {
-        let grant = Grant::named(tx, &self.0)?;
+        let grant = Grant::find_by_prefix(tx, &self.0)?;
         let peer = Relationship::load(tx, grant.relationship)?;
         let we_lend = grant.direction == Direction::Given;
-        let agreed =
-            Proposal::agreed(tx, peer.id, grant.agreement)?.filter(|agreed| covers(agreed, &grant));
+        let agreed = Proposal::find_by_agreement(tx, peer.id, grant.agreement)?
+            .filter(|agreed| covers(agreed, &grant));
         if agreed.is_none() && !agreement::is_built_in(&grant.agreement) {
             return Err(Refusal::AgreementGone { id: self.0 }.into());
         }
 
-        let ours = agreed.is_some().then(|| ours(tx, &peer, &grant));
+        let ours = agreed.is_some().then(|| own_signature(tx, &peer, &grant));
         let theirs = tx
             .get::<LoanSigned>(&key(&grant))?
             .map(|signed| signed.signature);
         let holder = if we_lend {
             Some(&peer.their_profile)
         } else {
-            peer.told_profile.as_ref()
+            peer.announced_profile.as_ref()
         };
 
         Ok(Receipt {
-            loan: grant.said(),
-            recipients: recipients::heard(grant.extras().get(), &grant.said().selectors),
-            parties: Parties::of(&peer, we_lend),
+            grant: grant.to_body(),
+            recipients: recipients::from_extra(grant.extras().get(), &grant.to_body().selectors),
+            parties: Parties::new(&peer, we_lend),
             holder: holder
                 .map(|profile| profile.name.clone())
                 .unwrap_or_default(),

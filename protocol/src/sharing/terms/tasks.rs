@@ -1,6 +1,9 @@
 //! Tasks that make, answer, show and list proposals of terms.
 
-use super::{AgreementId, Proposal, State, VERB, Verb, awaited, choice, propose, signer};
+use super::{
+    AgreementId, LIST_COMMAND, NegotiationState, Proposal, Verb, choice, find_signing_peer,
+    pending_index, propose,
+};
 use crate::{
     model::{id::AskId, refusal::Refusal, time::Timestamp},
     peer::{case::Case, relationship::Relationship},
@@ -8,7 +11,7 @@ use crate::{
         ask,
         clauses::{
             are_same,
-            sets::{self, Set},
+            sets::{self, ClauseSet},
         },
     },
     step::{
@@ -20,7 +23,7 @@ use crate::{
 
 /// A proposal as people see it.
 #[derive(Clone, Debug)]
-pub struct View {
+pub struct ProposalView {
     /// The proposal's row.
     pub proposal: Proposal,
     /// The peer's petname.
@@ -31,14 +34,14 @@ pub struct View {
     pub has_ended: bool,
 }
 
-fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> StepResult<View> {
+fn to_view(tx: &Tx<'_>, sets: &[ClauseSet], proposal: Proposal) -> StepResult<ProposalView> {
     let peer = Relationship::load(tx, proposal.relationship)?;
     let name = sets
         .iter()
         .find(|set| are_same(&set.clauses, &proposal.body.text().clauses))
         .map(|set| set.name.clone());
     let has_ended = peer.state == PeerState::Closed || proposal.has_lapsed(tx.wall());
-    Ok(View {
+    Ok(ProposalView {
         proposal,
         peer: peer.petname,
         name,
@@ -48,9 +51,15 @@ fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> StepResult<View> {
 
 impl Proposal {
     /// Picks the one proposal whose agreement id has this prefix.
-    pub(super) fn by_agreement(mut proposals: Vec<Self>, id_prefix: &str) -> Result<Self, Refusal> {
-        let long_id =
-            |proposal: &Self| proposal.agreement.map(|hash| AgreementId::of(&hash).long());
+    pub(super) fn pick_by_agreement_id(
+        mut proposals: Vec<Self>,
+        id_prefix: &str,
+    ) -> Result<Self, Refusal> {
+        let long_id = |proposal: &Self| {
+            proposal
+                .agreement
+                .map(|hash| AgreementId::from_hash(&hash).long())
+        };
         proposals.retain(|proposal| long_id(proposal).is_some_and(|id| id.starts_with(id_prefix)));
         if proposals.len() > 1 {
             return Err(Refusal::ambiguous(
@@ -77,12 +86,12 @@ pub struct Propose {
 }
 
 impl Task for Propose {
-    type Output = View;
+    type Output = ProposalView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
-        let clauses = sets::named(tx, &self.terms)?.clauses;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<ProposalView> {
+        let clauses = sets::load(tx, &self.terms)?.clauses;
         let proposal = propose(tx, &self.peer, clauses, None, self.until)?;
-        view(tx, &sets::all(tx)?, proposal)
+        to_view(tx, &sets::load_all(tx)?, proposal)
     }
 }
 
@@ -110,7 +119,7 @@ impl Reply {
     /// The terms of an ask are not signed, so the person answers by proposing either that text or
     /// their own.
     fn answer_ask(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
-        let ask = ask::open_to_us(tx, &self.id)?;
+        let ask = ask::find_open_incoming(tx, &self.id)?;
         let peer = Relationship::load(tx, ask.relationship)?;
         let asked_terms = ask
             .terms
@@ -120,18 +129,18 @@ impl Reply {
             Response::Accept => asked_terms.clauses,
             Response::Decline => {
                 choice::choose(tx, &peer, &ask.purpose, None, None)?
-                    .mine
+                    .preferred
                     .clauses
             }
-            Response::Counter(name) => sets::named(tx, &name)?.clauses,
+            Response::Counter(name) => sets::load(tx, &name)?.clauses,
         };
         propose(tx, &peer.petname, clauses, Some(ask.id), None)
     }
 
     fn answer_proposal(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
-        let mut proposal = Proposal::named(tx, &self.id)?;
-        let id = proposal.shown.to_string();
-        let verb = VERB.to_owned();
+        let mut proposal = Proposal::find_by_prefix(tx, &self.id)?;
+        let id = proposal.shown_id.to_string();
+        let verb = LIST_COMMAND.to_owned();
         if proposal.body.next_verbs().is_empty() || proposal.has_lapsed(tx.wall()) {
             return Err(Refusal::TermsAnswered { id }.into());
         }
@@ -139,87 +148,91 @@ impl Reply {
             return Err(Refusal::OtherSidesStep { id, verb }.into());
         }
 
-        let peer = signer(tx, &Relationship::load(tx, proposal.relationship)?.petname)?;
+        let peer = find_signing_peer(tx, &Relationship::load(tx, proposal.relationship)?.petname)?;
         let step = match self.response {
             Response::Accept => Verb::Accept,
             Response::Decline => Verb::Decline,
             Response::Counter(name) if proposal.body.next_verbs().contains(&Verb::Counter) => {
-                let clauses = sets::named(tx, &name)?.clauses;
-                proposal.body.counter = Some(sets::salted(tx, clauses));
+                let clauses = sets::load(tx, &name)?.clauses;
+                proposal.body.counter = Some(sets::with_random_salt(tx, clauses));
                 Verb::Counter
             }
             Response::Counter(_) => return Err(Refusal::OneCounterOffer { id }.into()),
         };
-        proposal.take(tx, &peer, step)?;
+        proposal.take_step(tx, &peer, step)?;
         Ok(proposal)
     }
 }
 
 impl Task for Reply {
-    type Output = View;
+    type Output = ProposalView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<ProposalView> {
         let proposal = if self.id.starts_with(AskId::PREFIX) {
             self.answer_ask(tx)
         } else {
             self.answer_proposal(tx)
         }?;
-        view(tx, &sets::all(tx)?, proposal)
+        to_view(tx, &sets::load_all(tx)?, proposal)
     }
 }
 
 /// Shows the proposal or agreement with this id prefix.
 #[derive(Debug)]
-pub struct Show(pub String);
+pub struct ShowProposal(pub String);
 
-impl Task for Show {
-    type Output = View;
+impl Task for ShowProposal {
+    type Output = ProposalView;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<ProposalView> {
         let proposal = if self.0.starts_with(AgreementId::PREFIX) {
-            Proposal::by_agreement(Proposal::all(tx)?, &self.0)?
+            Proposal::pick_by_agreement_id(Proposal::load_all(tx)?, &self.0)?
         } else {
-            Proposal::named(tx, &self.0)?
+            Proposal::find_by_prefix(tx, &self.0)?
         };
-        view(tx, &sets::all(tx)?, proposal)
+        to_view(tx, &sets::load_all(tx)?, proposal)
     }
 }
 
 /// Lists proposals, oldest first.
 #[derive(Debug)]
-pub struct List {
+pub struct ListProposals {
     /// Only those with this peer.
     pub peer: Option<String>,
     /// Only those in this state.
-    pub state: Option<State>,
+    pub state: Option<NegotiationState>,
     /// The page to return.
     pub page: Page,
 }
 
-impl Task for List {
-    type Output = Listing<View>;
+impl Task for ListProposals {
+    type Output = Listing<ProposalView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<ProposalView>> {
         let mut proposals = match self.peer {
-            Some(name) => Proposal::with(tx, Relationship::named(tx, &name)?.id)?,
-            None if self.state.is_some_and(awaited::has) => awaited::candidates(tx)?,
-            None => Proposal::all(tx)?,
+            Some(name) => Proposal::load_all_with(tx, Relationship::resolve(tx, &name)?.id)?,
+            None if self.state.is_some_and(pending_index::is_indexed) => {
+                pending_index::load_candidates(tx)?
+            }
+            None => Proposal::load_all(tx)?,
         };
         proposals.retain(|proposal| {
             self.state
                 .is_none_or(|state| state == proposal.body.state())
         });
-        proposals.sort_by_key(|proposal| (proposal.body.steps[0].at, proposal.shown));
-        let Listing { items, next } = self.page.of(proposals, |proposal| proposal.shown.long());
+        proposals.sort_by_key(|proposal| (proposal.body.steps[0].at, proposal.shown_id));
+        let Listing { items, next } = self
+            .page
+            .select(proposals, |proposal| proposal.shown_id.long());
         let sets = if items.is_empty() {
             Vec::new()
         } else {
-            sets::all(tx)?
+            sets::load_all(tx)?
         };
 
         let mut views = Vec::new();
         for proposal in items {
-            views.push(view(tx, &sets, proposal)?);
+            views.push(to_view(tx, &sets, proposal)?);
         }
         Ok(Listing { items: views, next })
     }

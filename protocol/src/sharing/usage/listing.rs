@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use super::{
-    Grants, Report, is_download,
-    totals::{Totals, month_within, unusual},
+    GrantCache, ReportRow, is_download,
+    totals::{Totals, clamped_month, flag_unusual},
 };
 use crate::{
     model::{
@@ -29,7 +29,7 @@ const SEARCHED_AT_ONCE: usize = 1_000;
 /// The pages go through one peer after the other, and each page is in the order of time. With
 /// `since`, a page may be short or empty although more follow. A cursor that can't be read starts
 /// from the beginning.
-pub(crate) fn page(
+pub(crate) fn list_page(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
     since: Option<Timestamp>,
@@ -39,7 +39,7 @@ pub(crate) fn page(
     let after = page
         .after
         .as_deref()
-        .and_then(key_of)
+        .and_then(parse_cursor)
         .filter(|key| key.as_bytes().starts_with(prefix.as_bytes()));
     let scan_limit = if since.is_some() {
         page.limit.max(SEARCHED_AT_ONCE)
@@ -47,7 +47,7 @@ pub(crate) fn page(
         page.limit
     };
 
-    let mut rows = tx.scan::<Report>(&prefix, after.as_ref(), scan_limit.saturating_add(1))?;
+    let mut rows = tx.scan::<ReportRow>(&prefix, after.as_ref(), scan_limit.saturating_add(1))?;
     let mut last = None;
     if rows.len() > scan_limit {
         rows.truncate(scan_limit);
@@ -61,13 +61,13 @@ pub(crate) fn page(
 
     let next = last.map(|key| hex(&key.as_bytes()[1..]));
     Ok(Listing {
-        items: views(tx, rows)?,
+        items: to_views(tx, rows)?,
         next,
     })
 }
 
 /// The reports in these entries of a relationship's logs, oldest first.
-pub(crate) fn in_entries(
+pub(crate) fn list_in_entries(
     tx: &Tx<'_>,
     peer: RelationshipId,
     entries: &[(LogId, u64)],
@@ -76,20 +76,20 @@ pub(crate) fn in_entries(
     for (log, sequence) in entries {
         rows.extend(tx.scan_all(&Key::use_reports_in(peer, *log, *sequence))?);
     }
-    views(tx, rows)
+    to_views(tx, rows)
 }
 
-fn key_of(cursor: &str) -> Option<Key> {
+fn parse_cursor(cursor: &str) -> Option<Key> {
     let byte = |at: usize| u8::from_str_radix(cursor.get(at..at + 2)?, 16).ok();
     let bytes: Vec<u8> = (0..cursor.len())
         .step_by(2)
         .map(byte)
         .collect::<Option<_>>()?;
-    Some(Key::table(Table::UseReports).and(&bytes))
+    Some(Key::table(Table::UseReports).join(&bytes))
 }
 
 /// Describes stored reports in the order of time. Those whose peer or grant is gone are left out.
-fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
+fn to_views(tx: &Tx<'_>, rows: Vec<(Key, ReportRow)>) -> StoreResult<Vec<UsedView>> {
     let peer_of = |key: &Key| key.relationship_id();
     let ids: BTreeSet<_> = rows.iter().map(|(key, _)| peer_of(key)).collect();
     tx.prefetch(
@@ -101,14 +101,14 @@ fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
         peers.insert(id, Relationship::find(tx, id)?);
     }
 
-    let mut grants = Grants::default();
+    let mut grants = GrantCache::default();
     let mut months = BTreeMap::new();
     let mut views = Vec::new();
     for (key, report) in rows {
         let Some(peer) = &peers[&peer_of(&key)] else {
             continue;
         };
-        let Some(grant) = grants.with_line(tx, peer.id, &report.line)? else {
+        let Some(grant) = grants.grant_of_line(tx, peer.id, &report.line)? else {
             continue;
         };
 
@@ -116,9 +116,9 @@ fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
         if report.direction == Direction::Given {
             let months = match months.entry(peer.id) {
                 Entry::Occupied(known) => known.into_mut(),
-                Entry::Vacant(new) => new.insert(Totals::of(tx, peer)?.by_month()),
+                Entry::Vacant(new) => new.insert(Totals::load(tx, peer)?.by_month()),
             };
-            flagged = unusual(months, month_within(tx, peer, report.at));
+            flagged = flag_unusual(months, clamped_month(tx, peer, report.at));
         }
 
         let downloaded = is_download(&key);
@@ -129,7 +129,7 @@ fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
             at: report.at,
             peer: peer.petname.clone(),
             direction: report.direction,
-            grant: grant.shown.to_string(),
+            grant: grant.shown_id.to_string(),
             path: grant.selector(report.line.selector).text(),
             purpose: report.line.purpose,
             count: report.line.count,

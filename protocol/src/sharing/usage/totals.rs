@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::{Report, is_download};
+use super::{ReportRow, is_download};
 use crate::{
     model::{
         codec::Coded,
@@ -16,12 +16,12 @@ use crate::{
         path::{ONLY_FOR, Selector},
         purpose::Purpose,
         time::Timestamp,
-        value::month_of,
+        value::month_number,
     },
     peer::{case::Case, relationship::Relationship},
     sharing::{grant::Grant, suspended},
     step::{
-        command::{Direction, Unusual},
+        command::{Direction, UnusualUse},
         store::StoreResult,
         table::Key,
         task::Task,
@@ -43,7 +43,7 @@ pub type Tallies = BTreeMap<(String, Purpose, String), u64>;
 /// The stored totals of one relationship.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Totals {
-    /// The newest month with a use, as [`month_of`] counts it.
+    /// The newest month with a use, as [`month_number`] counts it.
     month: i32,
     tallies: Tallies,
     /// The uses of the other months.
@@ -58,7 +58,7 @@ impl Coded for Totals {}
 
 /// The lines of one entry, on their way into the totals.
 #[derive(Default)]
-pub(super) struct Addition {
+pub(super) struct TotalsUpdate {
     tallies: Vec<NewTally>,
     kept: Vec<(GrantId, u16)>,
     downloads: Vec<(String, Timestamp)>,
@@ -74,9 +74,9 @@ struct NewTally {
     count: u64,
 }
 
-impl Addition {
+impl TotalsUpdate {
     /// Adds a line about a selector that `grant` has.
-    pub(super) fn push(&mut self, grant: &Grant, report: &Report, is_download: bool) {
+    pub(super) fn push(&mut self, grant: &Grant, report: &ReportRow, is_download: bool) {
         let line = &report.line;
         let path = grant.selector(line.selector).text();
         if report.note.kept {
@@ -103,7 +103,7 @@ impl Addition {
     }
 
     /// Adds the counts to a month's tallies.
-    fn tally(self, tallies: &mut Tallies) {
+    fn add_to(self, tallies: &mut Tallies) {
         for new in self.tallies {
             let mut key = (new.path.clone(), new.purpose, new.reason);
             if tallies.len() >= TALLIES_MAX && !tallies.contains_key(&key) {
@@ -118,31 +118,31 @@ impl Addition {
 impl Totals {
     /// Loads the totals of a relationship. If an older release stored its reports, they are rebuilt
     /// from those.
-    pub(super) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
+    pub(super) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         match tx.get(&Key::use_totals(peer.id))? {
             Some(totals) => Ok(totals),
-            None => Self::rebuilt(tx, peer),
+            None => Self::rebuild(tx, peer),
         }
     }
 
     /// Computes the totals from all stored reports.
-    fn rebuilt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
+    fn rebuild(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         let mut totals = Self::default();
         let mut months = BTreeMap::<i32, Tallies>::new();
-        let mut grants = super::Grants::default();
+        let mut grants = super::GrantCache::default();
         let mut after = None;
         loop {
-            let mut page = tx.scan::<Report>(
+            let mut page = tx.scan::<ReportRow>(
                 &Key::use_reports_of(peer.id),
                 after.as_ref(),
                 REBUILT_AT_ONCE,
             )?;
-            let mut additions = BTreeMap::<i32, Addition>::new();
+            let mut additions = BTreeMap::<i32, TotalsUpdate>::new();
             for (key, report) in &page {
                 if report.direction == Direction::Given
-                    && let Some(grant) = grants.with_line(tx, peer.id, &report.line)?
+                    && let Some(grant) = grants.grant_of_line(tx, peer.id, &report.line)?
                 {
-                    let month = month_within(tx, peer, report.at);
+                    let month = clamped_month(tx, peer, report.at);
                     additions
                         .entry(month)
                         .or_default()
@@ -151,8 +151,8 @@ impl Totals {
             }
 
             for (month, addition) in additions {
-                totals.mark(tx, peer, &addition)?;
-                addition.tally(months.entry(month).or_default());
+                totals.note_downloads_and_retention(tx, peer, &addition)?;
+                addition.add_to(months.entry(month).or_default());
             }
 
             after = page.pop().map(|(key, _)| key);
@@ -176,32 +176,37 @@ impl Totals {
         tx: &Tx<'_>,
         peer: &Relationship,
         at: Timestamp,
-        addition: Addition,
+        addition: TotalsUpdate,
     ) -> StoreResult<()> {
-        self.mark(tx, peer, &addition)?;
+        self.note_downloads_and_retention(tx, peer, &addition)?;
         if addition.tallies.is_empty() {
             return Ok(());
         }
 
-        let month = month_within(tx, peer, at);
-        let has_clock_gone_back = self.month > month_of(tx.wall().day());
+        let month = clamped_month(tx, peer, at);
+        let has_clock_gone_back = self.month > month_number(tx.wall().day());
         if month < self.month && !has_clock_gone_back {
             let mut late = Tallies::new();
-            addition.tally(&mut late);
+            addition.add_to(&mut late);
             let sum = self.months.entry(month).or_default();
-            *sum = sum.saturating_add(looks(&late));
+            *sum = sum.saturating_add(count_views(&late));
             return Ok(());
         }
 
         if month != self.month {
             self.begin_month(month);
         }
-        addition.tally(&mut self.tallies);
+        addition.add_to(&mut self.tallies);
         Ok(())
     }
 
     /// Notes what was downloaded and what is retained.
-    fn mark(&mut self, tx: &Tx<'_>, peer: &Relationship, addition: &Addition) -> StoreResult<()> {
+    fn note_downloads_and_retention(
+        &mut self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        addition: &TotalsUpdate,
+    ) -> StoreResult<()> {
         for (path, at) in &addition.downloads {
             let last = self.downloads.entry(path.clone()).or_default();
             *last = (*at).max(*last).min(tx.wall());
@@ -215,7 +220,7 @@ impl Totals {
             self.kept.entry(*grant).or_default().insert(*selector);
         }
         if has_new_grant {
-            let retained = self.running_and_kept(tx, peer)?;
+            let retained = self.retained_grants(tx, peer)?;
             self.kept
                 .retain(|id, _| retained.iter().any(|grant| grant.id == *id));
         }
@@ -237,17 +242,17 @@ impl Totals {
         let mut months = self.months.clone();
         if !self.tallies.is_empty() {
             let sum = months.entry(self.month).or_default();
-            *sum = sum.saturating_add(looks(&self.tallies));
+            *sum = sum.saturating_add(count_views(&self.tallies));
         }
         months
     }
 
     /// The grants of which a system retains values, as far as they are active or suspended.
-    fn running_and_kept(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
+    fn retained_grants(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
         let mut retained = Vec::new();
         for id in self.kept.keys() {
             if let Some(grant) = Grant::find(tx, peer.id, *id)?
-                && (grant.is_active(tx.wall()) || suspended::is(tx, &grant)?)
+                && (grant.is_active(tx.wall()) || suspended::is_suspended(tx, &grant)?)
             {
                 retained.push(grant);
             }
@@ -258,17 +263,17 @@ impl Totals {
 
 /// Stores the totals of a relationship whose reports an older release stored, so that they are read
 /// only once.
-pub(crate) fn take_up(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+pub(crate) fn backfill(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     if !tx.has(&Key::use_totals(peer.id))? && tx.has_any(&Key::use_reports_of(peer.id))? {
-        Totals::rebuilt(tx, peer)?.save(tx, peer);
+        Totals::rebuild(tx, peer)?.save(tx, peer);
     }
     Ok(())
 }
 
 /// The month of a report. The peer dates it, so the date is clamped to the lifetime of the
 /// relationship.
-pub(super) fn month_within(tx: &Tx<'_>, peer: &Relationship, at: Timestamp) -> i32 {
-    month_of(at.max(peer.since).min(tx.wall()).day())
+pub(super) fn clamped_month(tx: &Tx<'_>, peer: &Relationship, at: Timestamp) -> i32 {
+    month_number(at.max(peer.since).min(tx.wall()).day())
 }
 
 /// Counts the uses that these tallies stand for.
@@ -276,7 +281,7 @@ pub(super) fn month_within(tx: &Tx<'_>, peer: &Relationship, at: Timestamp) -> i
 /// One look at a name and an address is reported for each field. So the fields of one record that
 /// were used for the same purpose and reason count as often as the most used of them. Computed
 /// answers, and details that were filled in for one company, are seen in the same look.
-fn looks(tallies: &Tallies) -> u64 {
+fn count_views(tallies: &Tallies) -> u64 {
     let mut records = BTreeMap::<_, u64>::new();
     for ((path, purpose, reason), count) in tallies {
         let record = path
@@ -304,7 +309,7 @@ fn looks(tallies: &Tallies) -> u64 {
 
 /// Flags a month with more than three times the median use of earlier months. This starts three
 /// months after the first use.
-pub(super) fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
+pub(super) fn flag_unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<UnusualUse> {
     if month - months.keys().next()? < 3 {
         return None;
     }
@@ -312,7 +317,7 @@ pub(super) fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual
     earlier.sort_unstable();
     let count = *months.get(&month)?;
     let usual = earlier[earlier.len() / 2];
-    (count > usual.saturating_mul(3)).then_some(Unusual { count, usual })
+    (count > usual.saturating_mul(3)).then_some(UnusualUse { count, usual })
 }
 
 /// The uses of one calendar month, in UTC.
@@ -325,7 +330,7 @@ pub struct MonthView {
     /// How often the peer looked at what we lend.
     pub count: u64,
     /// Set if that is far more than in earlier months.
-    pub unusual: Option<Unusual>,
+    pub unusual: Option<UnusualUse>,
 }
 
 /// How a peer has used what we lend, by its own reports.
@@ -344,20 +349,20 @@ pub struct TotalsView {
 
 /// Reads the totals of the peer with this name. Its cost does not depend on the number of reports.
 #[derive(Debug)]
-pub struct UseTotals(pub String);
+pub struct ReadUseTotals(pub String);
 
-impl Task for UseTotals {
+impl Task for ReadUseTotals {
     type Output = TotalsView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<TotalsView> {
-        let peer = Relationship::named(tx, &self.0)?;
-        let mut totals = Totals::of(tx, &peer)?;
+        let peer = Relationship::resolve(tx, &self.0)?;
+        let mut totals = Totals::load(tx, &peer)?;
 
         let by_month = totals.by_month();
         let mut months = Vec::new();
         // A clock that ran ahead may have left later months.
         for (&number, &count) in by_month.range(..=totals.month) {
-            let unusual = unusual(&by_month, number);
+            let unusual = flag_unusual(&by_month, number);
             months.push(MonthView {
                 year: (number - 1) / 12,
                 month: (number - 1) % 12 + 1,
@@ -367,7 +372,7 @@ impl Task for UseTotals {
         }
 
         let mut kept = Vec::new();
-        for grant in totals.running_and_kept(tx, &peer)? {
+        for grant in totals.retained_grants(tx, &peer)? {
             let indexes = totals.kept.remove(&grant.id).unwrap_or_default();
             for index in indexes {
                 kept.push(grant.selector(index).clone());
@@ -390,7 +395,7 @@ mod tests {
     fn a_month_is_unusual_only_against_a_habit() {
         let usual = |counts: &[u64]| {
             let months: BTreeMap<i32, u64> = (1..).zip(counts.iter().copied()).collect();
-            unusual(&months, *months.keys().last().unwrap()).map(|unusual| unusual.usual)
+            flag_unusual(&months, *months.keys().last().unwrap()).map(|unusual| unusual.usual)
         };
         assert_eq!(
             [

@@ -226,7 +226,7 @@ impl GrantState {
     IntoStaticStr,
 )]
 #[strum(serialize_all = "snake_case")]
-pub enum Purge {
+pub enum PurgeState {
     /// There is nothing to purge.
     None,
     /// The holder has not confirmed the purge yet.
@@ -235,7 +235,7 @@ pub enum Purge {
     Confirmed,
 }
 
-impl Purge {
+impl PurgeState {
     /// The word on the command line and in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -246,7 +246,7 @@ impl Purge {
 /// What is known of a copy whose holder has not signed that it dropped it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum Unconfirmed {
+pub enum UnconfirmedPurge {
     /// The holder has not received the end of the grant, so it can still read its copy.
     Untold,
     /// The holder has received the revocation.
@@ -255,7 +255,7 @@ pub enum Unconfirmed {
     Lost,
 }
 
-impl Unconfirmed {
+impl UnconfirmedPurge {
     /// The word on the command line and in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -277,7 +277,7 @@ pub struct GrantView {
     /// What it covers.
     pub selectors: Vec<Selector>,
     /// Selectors that were revoked while the grant continues.
-    pub taken_back: Vec<Selector>,
+    pub revoked_selectors: Vec<Selector>,
     /// What the values may be used for.
     pub purpose: Purpose,
     /// How the values are passed on.
@@ -298,11 +298,11 @@ pub struct GrantView {
     /// yet.
     pub ended_early: bool,
     /// Whether the holder has confirmed that its copies are gone.
-    pub purge: Purge,
+    pub purge: PurgeState,
     /// When it confirmed that.
     pub purged_at: Option<Timestamp>,
     /// What is known of copies whose purge is not confirmed.
-    pub unconfirmed: Option<Unconfirmed>,
+    pub unconfirmed: Option<UnconfirmedPurge>,
     /// For a grant of ours: how far it has come with its values, or how far its end has if `purge`
     /// is awaited or the grant is over.
     pub delivery: Option<Delivery>,
@@ -341,7 +341,7 @@ pub struct RevokedView {
     /// What the peer still gets under other selectors, each with the id of its grant.
     pub still_lent: Vec<(String, Selector)>,
     /// Whether the holder has confirmed that its copies are gone.
-    pub purge: Purge,
+    pub purge: PurgeState,
     /// Until when an honest holder that is cut off may still read.
     pub lease_until: Option<Timestamp>,
     /// Whether the holder has reported a download of any of it.
@@ -380,12 +380,12 @@ pub struct UsedView {
     /// The holder put it into a file, which a revocation does not reach.
     pub downloaded: bool,
     /// Set if the peer used our data far more than usual in the month of this report.
-    pub unusual: Option<Unusual>,
+    pub unusual: Option<UnusualUse>,
 }
 
 /// A month with more than three times the usual use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Unusual {
+pub struct UnusualUse {
     /// The uses in that month.
     pub count: u64,
     /// The median of the earlier months that had any use.

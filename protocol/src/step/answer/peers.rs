@@ -63,13 +63,13 @@ pub struct DeliveryStatus {
     /// The stage that they have reached.
     pub state: Delivery,
     /// Why the peer has not received it; none if it has.
-    pub because: Option<Hindrance>,
+    pub obstacle: Option<DeliveryObstacle>,
 }
 
 /// Why an entry has not reached a peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumIter, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
-pub enum Hindrance {
+pub enum DeliveryObstacle {
     /// It is not connected.
     Offline,
     /// What answers in its place says that it does not know us.
@@ -92,7 +92,7 @@ pub enum Hindrance {
     Market,
 }
 
-impl Hindrance {
+impl DeliveryObstacle {
     /// The word on the command line and in JSON.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -182,7 +182,7 @@ pub struct InvitationView {
 
 /// The addresses that a new counter code names.
 #[derive(Clone, Debug, Default)]
-pub enum CodeAt {
+pub enum CodeAddresses {
     /// This node's own.
     #[default]
     Here,
@@ -212,7 +212,7 @@ pub struct CodeView {
     /// The other markets that it names.
     pub lost_markets: Vec<MarketUrl>,
     /// The ask that goes to whoever pairs by it.
-    pub ask: Option<Asking>,
+    pub ask: Option<PairingAsk>,
     /// The URL to which its picture links.
     pub app: Option<String>,
 }
@@ -221,14 +221,14 @@ impl CodeView {
     /// Whether phones could use it once and no longer can, because none of the markets that it
     /// names is still ours.
     #[must_use]
-    pub fn is_dead_for_phones(&self) -> bool {
+    pub fn is_unusable_for_phones(&self) -> bool {
         self.markets.is_empty() && !self.lost_markets.is_empty()
     }
 }
 
 /// An ask for whoever pairs by an invitation or a counter code.
 #[derive(Clone, Debug)]
-pub struct Asking {
+pub struct PairingAsk {
     /// The fields that the company needs.
     pub required: Vec<Selector>,
     /// The fields that it would also like.
@@ -243,7 +243,7 @@ pub struct Asking {
     pub until: Option<Timestamp>,
     /// How long the grant is to last from the moment of asking. With `until`, the earlier end
     /// counts.
-    pub lasts: Option<Duration>,
+    pub duration: Option<Duration>,
     /// The mode that it asks for.
     pub mode: Mode,
     /// The name of the company's own terms.
@@ -314,7 +314,7 @@ pub struct PeerView {
     /// Who runs it, by its own account.
     pub kind: Option<NodeKind>,
     /// The name in its profile, which proves nothing.
-    pub calls_itself: String,
+    pub announced_name: String,
     /// The account that our side gave it.
     pub account: Option<String>,
     /// A company's own number for this customer.
@@ -350,9 +350,9 @@ pub struct PeerView {
     /// Until when our grants held from this peer may be read without hearing from it.
     pub lease_until: Option<Timestamp>,
     /// The sequence of its newest entry that we have.
-    pub theirs_seq: u64,
+    pub their_sequence: u64,
     /// The sequence of our newest entry.
-    pub mine_seq: u64,
+    pub our_sequence: u64,
     /// Entries of ours that it has not acknowledged.
     pub queued: u64,
     /// Changes that wait to be written into our log for it.
@@ -368,7 +368,7 @@ pub struct PeerView {
     pub may_hold_unlisted: bool,
     /// With `may_hold_unlisted`: when everything was revoked, if the peer has signed that it has
     /// received that.
-    pub all_taken_back: Option<Timestamp>,
+    pub all_revoked_at: Option<Timestamp>,
     /// The market that has lost our box for this peer, which lends to us and has not synced
     /// since.
     pub lost_box_at: Option<MarketUrl>,
@@ -379,13 +379,13 @@ pub struct PeerView {
     /// The multiaddrs at which we dial it.
     pub addresses: Vec<String>,
     /// The addresses that we last announced to it.
-    pub told_addresses: Vec<String>,
+    pub announced_addresses: Vec<String>,
     /// Why the last dial failed, as a message id, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
     /// Warnings about it.
     pub concerns: Vec<Concern>,
     /// Our revocations that it has not received.
-    pub untold: Option<Untold>,
+    pub undelivered_revocations: Option<UndeliveredRevocations>,
     /// Set while it says that it does not know us.
     pub unrecognised: Option<Unrecognised>,
 }
@@ -397,7 +397,7 @@ pub struct Unrecognised {
     /// When it first said so.
     pub since: Timestamp,
     /// Whether we lend it anything.
-    pub has_loans: bool,
+    pub has_grants: bool,
     /// Whether a rights request of ours is open.
     pub has_request: bool,
     /// The petname of a peer that calls itself the same, and was paired after this one was last
@@ -407,7 +407,7 @@ pub struct Unrecognised {
 
 /// Revocations that a peer has not received.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Untold {
+pub struct UndeliveredRevocations {
     /// The revoked selectors.
     pub selectors: Vec<Selector>,
     /// When the newest of them ended.
@@ -433,7 +433,7 @@ pub struct Untold {
 
 /// The last time that one of our limits was reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ReachedView {
+pub struct ReachedLimitView {
     /// The limit.
     pub limit: crate::model::limit::Limit,
     /// The petname of the peer that reached it, where the limit is for one peer.
@@ -473,7 +473,7 @@ pub enum Concern {
 impl Concern {
     /// Its message id in the catalogues, and the message's numeric argument.
     #[must_use]
-    pub const fn line(self) -> (&'static str, u64) {
+    pub const fn message(self) -> (&'static str, u64) {
         match self {
             Self::ClockAhead { minutes } => ("concern-clock-ahead", minutes),
             Self::ClockBehind { minutes } => ("concern-clock-behind", minutes),
@@ -486,7 +486,7 @@ impl Concern {
     }
 
     /// Compares the time that a peer has just signed with our own.
-    pub(crate) fn of_clock(their_time: Timestamp, our_time: Timestamp) -> Option<Self> {
+    pub(crate) fn from_clock_skew(their_time: Timestamp, our_time: Timestamp) -> Option<Self> {
         let skew = their_time.since(our_time).max(our_time.since(their_time));
         let minutes = (skew.as_secs() + 30) / 60;
         let concern = if their_time > our_time {

@@ -20,7 +20,7 @@ pub enum Usage {
         reason: String,
     },
     /// A system retains them. That is reported once for each grant, and reads are not counted.
-    Kept,
+    Retained,
     /// They go into this file, which `BeginDownload` has recorded. Each person is noted as being in
     /// it, and each field counts as used once. Both are durable before the answer, and the lender
     /// learns that it was a download.
@@ -59,19 +59,19 @@ pub struct PersonView {
     /// When it began.
     pub since: Timestamp,
     /// The grants that may be read now.
-    pub loans: Vec<LoanView>,
+    pub grants: Vec<HeldGrantView>,
     /// Whether values were left out, because the person lends more than one answer holds.
-    pub is_cut: bool,
+    pub is_truncated: bool,
     /// Whether the company's restore keeps this customer's values away for now.
     pub is_paused: bool,
     /// During that pause, the grants that are not known to have ended, without values. Only the
     /// gateway's and the mirror's reads get them.
-    pub withheld: Vec<LoanView>,
+    pub withheld: Vec<HeldGrantView>,
 }
 
 /// One grant that a company holds and may read now.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LoanView {
+pub struct HeldGrantView {
     /// The grant's whole id.
     pub grant: String,
     /// What the values may be used for.

@@ -12,7 +12,7 @@ use crate::model::{
 
 /// The result of writing one field.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Written {
+pub struct WrittenField {
     /// The field.
     pub path: FieldPath,
     /// Its version after the write.
@@ -25,7 +25,7 @@ pub struct Written {
 
 /// A removed field, with its last version.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Removed {
+pub struct RemovedField {
     /// The field.
     pub path: FieldPath,
     /// Its last version.
@@ -34,18 +34,18 @@ pub struct Removed {
 
 /// The removed fields of one record, and whom it was about.
 #[derive(Clone, Debug)]
-pub struct Gone {
+pub struct RecordRemoval {
     /// The record.
     pub record: RecordPath,
     /// Whom it was about.
-    pub whose: Whose,
+    pub subject: RecordSubject,
     /// The fields that were removed.
-    pub fields: Vec<Removed>,
+    pub fields: Vec<RemovedField>,
 }
 
 /// Whom a record is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Whose {
+pub enum RecordSubject {
     /// The person whose home this is.
     Ours,
     /// A company's record that is about nobody. It is lent only by name, never under a `*`.
@@ -56,10 +56,10 @@ pub enum Whose {
     Peer(RelationshipId),
 }
 
-impl Whose {
+impl RecordSubject {
     /// Whether a peer may have the record under this selector.
     #[must_use]
-    pub fn goes_to(self, peer: RelationshipId, selector: &Selector) -> bool {
+    pub fn may_go_to(self, peer: RelationshipId, selector: &Selector) -> bool {
         match self {
             Self::Ours | Self::Everybody => true,
             Self::Nobody => matches!(selector, Selector::Field(_)),
@@ -70,21 +70,21 @@ impl Whose {
 
 /// The state of a running import, which the caller passes from page to page.
 #[derive(Debug, Default)]
-pub struct ImportSoFar {
+pub struct ImportProgress {
     /// The first page creates this id, and later pages repeat it.
     pub import: Option<ImportId>,
     /// Short tags of the records matched so far. Two items match the same record only if they share
     /// an identifier.
-    pub(crate) taken: HashSet<u64>,
+    pub(crate) matched_tags: HashSet<u64>,
 }
 
-impl ImportSoFar {
+impl ImportProgress {
     /// The state for another file of an existing import.
     #[must_use]
-    pub fn of(import: Option<ImportId>) -> Self {
+    pub fn new(import: Option<ImportId>) -> Self {
         Self {
             import,
-            taken: HashSet::new(),
+            matched_tags: HashSet::new(),
         }
     }
 }
@@ -114,7 +114,7 @@ pub struct ImportedView {
     /// fields.
     pub written_whole: u64,
     /// The first of the new and the changed ones.
-    pub brought: Vec<BroughtView>,
+    pub listed_records: Vec<ImportedRecordView>,
     /// The first of the changes that wait for the person's consent.
     pub held_back: Vec<HeldBackView>,
     /// How many more changes were held back than are listed.
@@ -123,14 +123,14 @@ pub struct ImportedView {
     /// unchanged.
     pub about_others: Vec<AboutOtherView>,
     /// In a dry run, how each field compares with the values that the matched records have.
-    pub compared: std::collections::BTreeMap<crate::model::path::FieldName, Compared>,
+    pub compared: std::collections::BTreeMap<crate::model::path::FieldName, FieldComparison>,
     /// The state to pass to the next page.
-    pub so_far: ImportSoFar,
+    pub progress: ImportProgress,
 }
 
 /// How many known values of one field a file has, and how many of them it would replace.
 #[derive(Clone, Debug, Default)]
-pub struct Compared {
+pub struct FieldComparison {
     /// The file's values for which the matched record has a value too.
     pub known: u64,
     /// Those of them that differ.
@@ -141,7 +141,7 @@ pub struct Compared {
 
 /// A record that an import made or changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BroughtView {
+pub struct ImportedRecordView {
     /// The record.
     pub record: RecordPath,
     /// What a person would call it, where it has a name.
@@ -158,9 +158,9 @@ pub struct HeldBackView {
     /// The petname of a peer that holds it.
     pub peer: String,
     /// The current value, if any.
-    pub now: Option<Value>,
+    pub current: Option<Value>,
     /// The value after the change, or `None` if it would be removed.
-    pub then: Option<Value>,
+    pub proposed: Option<Value>,
 }
 
 /// A record that a row matches, although the row is about somebody else. No consent lets an import
@@ -278,7 +278,7 @@ pub struct ExportedRecord {
     /// Who gave some of it unasked.
     pub giver: Option<RelationshipId>,
     /// The given fields that the person has not accepted.
-    pub waiting: Vec<FieldName>,
+    pub unaccepted: Vec<FieldName>,
 }
 
 impl ExportedRecord {
@@ -290,16 +290,16 @@ impl ExportedRecord {
             fields,
             about: None,
             giver: None,
-            waiting: Vec::new(),
+            unaccepted: Vec::new(),
         }
     }
 
     /// The size of its encoded values.
     #[must_use]
-    pub fn bytes(&self) -> usize {
+    pub fn size_bytes(&self) -> usize {
         self.fields
             .iter()
-            .map(|(_, view)| view.value.encoded_bytes())
+            .map(|(_, view)| view.value.encoded_len())
             .sum()
     }
 }

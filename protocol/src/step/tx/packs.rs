@@ -5,25 +5,27 @@
 
 use std::{cell::RefCell, collections::BTreeMap, ops::Bound, rc::Rc};
 
-use super::{Tx, unreadable};
+use super::{Tx, unreadable_row_fault};
 use crate::step::{
-    pack::{Member, Pack, Packed, bucket_end, bucket_start, group_of, moved, tag_of},
+    pack::{
+        Member, Pack, Packed, bucket_end, bucket_start, group_of, key_with_table_and_tag, tag_of,
+    },
     store::{StoreFault, StoreResult},
     table::{Key, Table},
 };
 
 /// How many unchanged packs a step keeps open, which is a quarter of a mebibyte.
-const READ_MAX: usize = 64;
+const CACHED_PACKS_MAX: usize = 64;
 
-type ByKey = BTreeMap<Key, Rc<Pack>>;
+type PacksByKey = BTreeMap<Key, Rc<Pack>>;
 
 /// The packs that a step has open.
 #[derive(Clone, Default)]
 pub(super) struct OpenPacks {
     /// The packs that the step changed. They hide what the cache and the store have of their tags.
-    changed: ByKey,
+    changed: PacksByKey,
     /// A cache of unchanged packs.
-    read: RefCell<ByKey>,
+    cached: RefCell<PacksByKey>,
     /// Caches [`Tx::had_rows`], by the table's byte.
     had_rows: RefCell<BTreeMap<u8, bool>>,
     /// How many rows the step put or deleted.
@@ -37,26 +39,27 @@ impl Tx<'_> {
     ///
     /// # Errors
     /// [`StoreFault`], also if its pack is missing or does not open.
-    pub(crate) fn packed<T: Packed>(&self, key: &Key) -> StoreResult<Option<T>> {
-        let (_, pack) = self.pack_around(&moved(key, T::PACKS, tag_of(key)))?;
-        match pack.place(tag_of(key)) {
-            Ok(index) => row_of(&pack.members[index]).map(Some),
+    pub(crate) fn get_packed<T: Packed>(&self, key: &Key) -> StoreResult<Option<T>> {
+        let (_, pack) = self.covering_pack(&key_with_table_and_tag(key, T::PACKS, tag_of(key)))?;
+        match pack.search(tag_of(key)) {
+            Ok(index) => decode_member(&pack.members[index]).map(Some),
             Err(_) => Ok(None),
         }
     }
 
     /// Whether there is such a packed row.
     pub(crate) fn has_packed<T: Packed>(&self, key: &Key) -> StoreResult<bool> {
-        let (_, pack) = self.pack_around(&moved(key, T::PACKS, tag_of(key)))?;
-        Ok(pack.place(tag_of(key)).is_ok())
+        let (_, pack) = self.covering_pack(&key_with_table_and_tag(key, T::PACKS, tag_of(key)))?;
+        Ok(pack.search(tag_of(key)).is_ok())
     }
 
-    /// Writes a packed row. It fails as [`Tx::packed`] does, since the pack has to be read.
+    /// Writes a packed row. It fails as [`Tx::get_packed`] does, since the pack has to be read.
     pub(crate) fn put_packed<T: Packed>(&mut self, key: &Key, row: &T) -> StoreResult<()> {
-        let member = Member::of(tag_of(key), row);
+        let member = Member::encode(tag_of(key), row);
         self.count_packed(member.size_bytes());
-        let (_, pack) = self.pack_to_change(&moved(key, T::PACKS, member.tag))?;
-        match pack.place(member.tag) {
+        let (_, pack) =
+            self.covering_pack_mut(&key_with_table_and_tag(key, T::PACKS, member.tag))?;
+        match pack.search(member.tag) {
             Ok(index) => pack.members[index] = member,
             Err(index) => pack.members.insert(index, member),
         }
@@ -68,14 +71,16 @@ impl Tx<'_> {
     pub(crate) fn delete_packed<T: Packed>(&mut self, key: &Key) -> StoreResult<()> {
         self.count_packed(key.as_bytes().len());
         let tag = tag_of(key);
-        let (pack_key, pack) = self.pack_to_change(&moved(key, T::PACKS, tag))?;
+        let (pack_key, pack) =
+            self.covering_pack_mut(&key_with_table_and_tag(key, T::PACKS, tag))?;
         pack.members.retain(|member| member.tag != tag);
 
-        let first_tag = pack.first;
+        let first_tag = pack.first_tag;
         let last_tag = tag_of(&pack_key);
         if pack.members.is_empty() && last_tag != bucket_end(last_tag) {
-            let (_, next_pack) = self.pack_to_change(&moved(&pack_key, T::PACKS, last_tag + 1))?;
-            next_pack.first = first_tag;
+            let (_, next_pack) =
+                self.covering_pack_mut(&key_with_table_and_tag(&pack_key, T::PACKS, last_tag + 1))?;
+            next_pack.first_tag = first_tag;
             self.packs.changed.remove(&pack_key);
             self.delete(&pack_key);
         }
@@ -89,13 +94,13 @@ impl Tx<'_> {
         after: Option<&Key>,
         limit: usize,
     ) -> StoreResult<Vec<(Key, T)>> {
-        let packs_prefix = Key::table(T::PACKS).and(&prefix.as_bytes()[1..]);
+        let packs_prefix = Key::table(T::PACKS).join(&prefix.as_bytes()[1..]);
         let mut rows = Vec::new();
         // The key of the pack that was read last, or the cursor as such a key.
-        let mut cursor = after.map(|key| moved(key, T::PACKS, tag_of(key)));
+        let mut cursor = after.map(|key| key_with_table_and_tag(key, T::PACKS, tag_of(key)));
         while rows.len() < limit {
             let Some((pack_key, pack)) =
-                self.pack_after(packs_prefix.as_bytes(), cursor.as_ref())?
+                self.next_pack(packs_prefix.as_bytes(), cursor.as_ref())?
             else {
                 break;
             };
@@ -106,8 +111,8 @@ impl Tx<'_> {
                 _ => None,
             };
             // The first pack of a group has to cover the start of its bucket.
-            if cursor_tag.is_none() && pack.first != bucket_start(pack.first) {
-                return Err(missing(&pack_key));
+            if cursor_tag.is_none() && pack.first_tag != bucket_start(pack.first_tag) {
+                return Err(missing_pack_fault(&pack_key));
             }
 
             let unread = pack
@@ -115,7 +120,10 @@ impl Tx<'_> {
                 .iter()
                 .filter(|member| cursor_tag.is_none_or(|tag| member.tag > tag));
             for member in unread.take(limit - rows.len()) {
-                rows.push((moved(&pack_key, T::TABLE, member.tag), row_of(member)?));
+                rows.push((
+                    key_with_table_and_tag(&pack_key, T::TABLE, member.tag),
+                    decode_member(member)?,
+                ));
             }
             cursor = Some(pack_key);
         }
@@ -135,15 +143,15 @@ impl Tx<'_> {
     /// Splits, seals and writes the packs that the step changed.
     pub(super) fn seal_packs(&mut self) {
         for (pack_key, pack) in std::mem::take(&mut self.packs.changed) {
-            let table = Table::of(pack_key.as_bytes()).expect("a pack has a table");
+            let table = Table::from_key(pack_key.as_bytes()).expect("a pack has a table");
             let last_tag = tag_of(&pack_key);
             let is_only_pack =
-                pack.first == bucket_start(last_tag) && last_tag == bucket_end(last_tag);
+                pack.first_tag == bucket_start(last_tag) && last_tag == bucket_end(last_tag);
             if pack.members.is_empty() && is_only_pack {
                 self.delete(&pack_key);
             } else {
-                pack.cut(last_tag, &mut |last_tag, plain| {
-                    self.seal(&moved(&pack_key, table, last_tag), plain);
+                pack.encode_split(last_tag, &mut |last_tag, plain| {
+                    self.seal_and_put(&key_with_table_and_tag(&pack_key, table, last_tag), plain);
                 });
             }
         }
@@ -154,27 +162,27 @@ impl Tx<'_> {
         self.packs.written_bytes += size_bytes;
     }
 
-    /// Like [`Self::pack_around`], and marks the pack as changed.
-    fn pack_to_change(&mut self, target: &Key) -> StoreResult<(Key, &mut Pack)> {
-        let (pack_key, pack) = self.pack_around(target)?;
+    /// Like [`Self::covering_pack`], and marks the pack as changed.
+    fn covering_pack_mut(&mut self, target: &Key) -> StoreResult<(Key, &mut Pack)> {
+        let (pack_key, pack) = self.covering_pack(target)?;
         // A pack with a second owner would be copied.
-        self.packs.read.get_mut().remove(&pack_key);
+        self.packs.cached.get_mut().remove(&pack_key);
         let pack = self.packs.changed.entry(pack_key.clone()).or_insert(pack);
         Ok((pack_key, Rc::make_mut(pack)))
     }
 
     /// The pack that covers the tag of `target`, with its key.
-    fn pack_around(&self, target: &Key) -> StoreResult<(Key, Rc<Pack>)> {
+    fn covering_pack(&self, target: &Key) -> StoreResult<(Key, Rc<Pack>)> {
         if let Some(changed) = find_covering(&self.packs.changed, target) {
             return Ok(changed);
         }
-        if let Some(cached) = find_covering(&self.packs.read.borrow(), target) {
+        if let Some(cached) = find_covering(&self.packs.cached.borrow(), target) {
             return Ok(cached);
         }
 
         let (pack_key, pack) = self.load_covering_pack(target)?;
-        let mut cache = self.packs.read.borrow_mut();
-        if cache.len() == READ_MAX {
+        let mut cache = self.packs.cached.borrow_mut();
+        if cache.len() == CACHED_PACKS_MAX {
             cache.clear();
         }
         cache.insert(pack_key.clone(), Rc::clone(&pack));
@@ -186,10 +194,11 @@ impl Tx<'_> {
     fn load_covering_pack(&self, target: &Key) -> StoreResult<(Key, Rc<Pack>)> {
         let group = group_of(target);
         let tag = tag_of(target);
-        let table = Table::of(group).expect("a pack has a table");
+        let table = Table::from_key(group).expect("a pack has a table");
 
         // A pack's key has its last tag, so the first key at or after the tag is the right one.
-        let after = (tag != bucket_start(tag)).then(|| moved(target, table, tag - 1));
+        let after =
+            (tag != bucket_start(tag)).then(|| key_with_table_and_tag(target, table, tag - 1));
         let found = self
             .view
             .scan(group, after.as_ref().map(Key::as_bytes), 1)?
@@ -198,22 +207,25 @@ impl Tx<'_> {
             Some((pack_key, stored)) => self.open_pack(Key::from_stored(pack_key), &stored)?,
             None if self.view.scan(group, None, 1)?.is_empty() => {
                 let empty = Pack {
-                    first: bucket_start(tag),
+                    first_tag: bucket_start(tag),
                     members: Vec::new(),
                 };
-                (moved(target, table, bucket_end(tag)), Rc::new(empty))
+                (
+                    key_with_table_and_tag(target, table, bucket_end(tag)),
+                    Rc::new(empty),
+                )
             }
-            None => return Err(missing(target)),
+            None => return Err(missing_pack_fault(target)),
         };
 
-        if pack.first > tag {
-            return Err(missing(target));
+        if pack.first_tag > tag {
+            return Err(missing_pack_fault(target));
         }
         Ok((pack_key, pack))
     }
 
     /// The first pack under `prefix` whose key is above `cursor`.
-    fn pack_after(
+    fn next_pack(
         &self,
         prefix: &[u8],
         cursor: Option<&Key>,
@@ -223,9 +235,9 @@ impl Tx<'_> {
             && cursor.as_bytes().starts_with(prefix)
             && tag_of(cursor) != bucket_end(tag_of(cursor))
         {
-            let table = Table::of(prefix).expect("a pack has a table");
-            let next_key = moved(cursor, table, tag_of(cursor) + 1);
-            return self.pack_around(&next_key).map(Some);
+            let table = Table::from_key(prefix).expect("a pack has a table");
+            let next_key = key_with_table_and_tag(cursor, table, tag_of(cursor) + 1);
+            return self.covering_pack(&next_key).map(Some);
         }
 
         // The next group starts with a stored pack or a changed one, whichever sorts first.
@@ -252,23 +264,25 @@ impl Tx<'_> {
 
     fn open_pack(&self, pack_key: Key, stored: &[u8]) -> StoreResult<(Key, Rc<Pack>)> {
         let plain = self.open(&pack_key, stored)?;
-        let pack = Pack::decode(&plain).ok_or_else(|| unreadable(pack_key.as_bytes()))?;
+        let pack = Pack::decode(&plain).ok_or_else(|| unreadable_row_fault(pack_key.as_bytes()))?;
         Ok((pack_key, Rc::new(pack)))
     }
 }
 
 /// The one of these packs that covers the tag of `target`, if any does.
-fn find_covering(packs: &ByKey, target: &Key) -> Option<(Key, Rc<Pack>)> {
+fn find_covering(packs: &PacksByKey, target: &Key) -> Option<(Key, Rc<Pack>)> {
     let (pack_key, pack) = packs.range(target..).next()?;
-    let is_covering = group_of(pack_key) == group_of(target) && pack.first <= tag_of(target);
+    let is_covering = group_of(pack_key) == group_of(target) && pack.first_tag <= tag_of(target);
     is_covering.then(|| (pack_key.clone(), Rc::clone(pack)))
 }
 
-fn row_of<T: Packed>(member: &Member) -> StoreResult<T> {
-    member.row().ok_or_else(|| unreadable(&[T::PACKS.byte()]))
+fn decode_member<T: Packed>(member: &Member) -> StoreResult<T> {
+    member
+        .decode()
+        .ok_or_else(|| unreadable_row_fault(&[T::PACKS.byte()]))
 }
 
-fn missing(near: &Key) -> StoreFault {
+fn missing_pack_fault(near: &Key) -> StoreFault {
     StoreFault::Damaged {
         detail: format!(
             "a pack of table {} is missing",

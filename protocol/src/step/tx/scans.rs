@@ -41,7 +41,7 @@ impl Tx<'_> {
             .iter()
             .map(|(key, stored)| key.len() + stored.len())
             .sum();
-        self.weigh(size_bytes);
+        self.count_heavy_bytes(size_bytes);
 
         Ok(rows
             .into_iter()
@@ -55,7 +55,7 @@ impl Tx<'_> {
     }
 
     /// All rows under a prefix, without their keys.
-    pub(crate) fn rows<T: Coded>(&self, prefix: &Key) -> StoreResult<Vec<T>> {
+    pub(crate) fn scan_values<T: Coded>(&self, prefix: &Key) -> StoreResult<Vec<T>> {
         Ok(self
             .scan_all(prefix)?
             .into_iter()
@@ -64,7 +64,7 @@ impl Tx<'_> {
     }
 
     /// All keys under a prefix. No row is opened.
-    pub(crate) fn keys(&self, prefix: &Key) -> StoreResult<Vec<Key>> {
+    pub(crate) fn scan_keys(&self, prefix: &Key) -> StoreResult<Vec<Key>> {
         Ok(self
             .scan_raw(prefix, None, usize::MAX)?
             .into_iter()
@@ -106,13 +106,13 @@ impl Tx<'_> {
         ids: impl IntoIterator<Item = Id>,
     ) -> StoreResult<()> {
         if self.is_remote() {
-            self.view.prefetch(&prefixes(tables, ids))
+            self.view.prefetch(&id_prefixes(tables, ids))
         } else {
             Ok(())
         }
     }
 
-    /// Lets a remote store fetch the rows under these [`prefixes`] while the engine works.
+    /// Lets a remote store fetch the rows under these [`id_prefixes`] while the engine works.
     /// [`Self::prefetch`] must still be called for them.
     pub(crate) fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
         self.view.fetch_ahead(prefixes);
@@ -120,7 +120,7 @@ impl Tx<'_> {
 }
 
 /// The prefix of each id in each table.
-pub(crate) fn prefixes<Id: Into<[u8; 16]>>(
+pub(crate) fn id_prefixes<Id: Into<[u8; 16]>>(
     tables: impl IntoIterator<Item = impl Into<Key>>,
     ids: impl IntoIterator<Item = Id>,
 ) -> Vec<Vec<u8>> {

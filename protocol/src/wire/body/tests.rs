@@ -56,7 +56,7 @@ fn a_profile_has_a_name_addresses_and_a_mailbox_within_limits() {
         let addresses = vec![text(bytes); addresses];
         Profile {
             name: text(name),
-            kind: NodeKind::Vendor,
+            kind: NodeKind::Company,
             addresses,
             mailbox,
         }

@@ -60,14 +60,14 @@ impl Actors<'_> {
         let [wrote_first, took_back, wrote_second, read] = self.commands(
             owner,
             [
-                set(&before.to_string(), &first).erase(),
+                set(&before.to_string(), &first).into_any(),
                 command::RevokePeer {
                     peer: petname.clone(),
                     selectors: Vec::new(),
                 }
-                .erase(),
-                set(&after.to_string(), &second).erase(),
-                command::Get::new(vec![Path::Field(after.clone())], None).erase(),
+                .into_any(),
+                set(&after.to_string(), &second).into_any(),
+                command::Get::new(vec![Path::Field(after.clone())], None).into_any(),
             ],
         );
 
@@ -172,7 +172,7 @@ impl Actors<'_> {
         let remove = command::Remove {
             path: Path::Field(path.clone()),
         };
-        let [lent, removed] = self.commands(owner, [lend.erase(), remove.erase()]);
+        let [lent, removed] = self.commands(owner, [lend.into_any(), remove.into_any()]);
         let removed = removed.of::<command::Remove>();
         self.gave(owner, &lent.of::<command::Grant>());
         self.model
@@ -199,7 +199,7 @@ impl Actors<'_> {
             command::RevokeGrant {
                 grant: grant.long(),
             }
-            .erase()
+            .into_any()
         };
         let done = self
             .commands(owner, [revoke(), revoke()])

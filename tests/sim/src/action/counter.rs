@@ -3,7 +3,7 @@
 use allod_protocol::{
     model::purpose::Purpose,
     peer::pairing::code::RemoveCode,
-    step::command::{self, Asking, Mode, NodeKind, PairingStage, WordsAre},
+    step::command::{self, Mode, NodeKind, PairingAsk, PairingStage, WordsComparison},
 };
 
 use super::{Actors, FIELDS};
@@ -11,7 +11,7 @@ use super::{Actors, FIELDS};
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(shop) = actors
         .someone()
-        .filter(|node| actors.world.nodes[node.0].kind == NodeKind::Vendor)
+        .filter(|node| actors.world.nodes[node.0].kind == NodeKind::Company)
     else {
         return;
     };
@@ -20,7 +20,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     };
 
     if codes.is_empty() {
-        let ask = Asking {
+        let ask = PairingAsk {
             required: vec![
                 actors
                     .rng
@@ -34,7 +34,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             reason: None,
             benefit: None,
             until: None,
-            lasts: None,
+            duration: None,
             mode: Mode::Follow,
             terms: None,
         };
@@ -44,7 +44,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 shop,
                 command::AddCode {
                     ask: Some(Box::new(ask)),
-                    at: command::CodeAt::Here,
+                    at: command::CodeAddresses::Here,
                     app: None,
                 },
             )
@@ -102,9 +102,9 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         );
 
         let words = if actors.rng.below(5) == 0 {
-            WordsAre::Different
+            WordsComparison::Different
         } else {
-            WordsAre::TheSame
+            WordsComparison::Same
         };
         actors.command(scanner, command::Confirm { id: view.id, words });
     }

@@ -2,7 +2,7 @@
 //! take one back.
 
 use allod_protocol::{
-    exchanges::devices::{AskToTakeBack, LinkState, List, Tend},
+    exchanges::devices::{LinkState, ListDevices, RequestRevocation, SyncDevices},
     step::command::{self, NodeKind},
 };
 
@@ -16,7 +16,7 @@ pub fn act(actors: &mut Actors<'_>) {
     else {
         return;
     };
-    let Some(Ok((ended, _))) = actors.command(node, Tend).answer else {
+    let Some(Ok((ended, _))) = actors.command(node, SyncDevices).answer else {
         return;
     };
 
@@ -24,7 +24,7 @@ pub fn act(actors: &mut Actors<'_>) {
         let done = actors.command(node, command::Forget { peer: id.long() });
         actors.model.look_at_grants(actors.world, node, done.span);
     }
-    let Some(Ok((devices, _))) = actors.command(node, List).answer else {
+    let Some(Ok((devices, _))) = actors.command(node, ListDevices).answer else {
         return;
     };
 
@@ -33,12 +33,12 @@ pub fn act(actors: &mut Actors<'_>) {
         .filter(|device| device.state == LinkState::Linked);
     let loans = Vec::from_iter(
         linked
-            .flat_map(|device| &device.loans)
-            .map(|listed| listed.loan.grant),
+            .flat_map(|device| &device.grants)
+            .map(|listed| listed.grant.grant),
     );
     if let Some(grant) = actors.rng.pick(&loans).copied() {
         actors.say(|world| format!("{} asks its device to take back {grant}", world.name(node)));
-        actors.command(node, AskToTakeBack(grant.long()));
+        actors.command(node, RequestRevocation(grant.long()));
     }
 
     let others = actors

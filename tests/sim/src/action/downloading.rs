@@ -25,13 +25,13 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             file: "customers.csv".to_owned(),
             purpose: Some(purpose),
         }
-        .erase(),
+        .into_any(),
         ReadPeople {
             people,
             purposes,
             usage: Usage::Downloaded(id),
         }
-        .erase(),
+        .into_any(),
     ];
     actors.say(|world| format!("{} downloads {id}", world.name(node)));
     let [_, read] = actors.commands(node, tasks);
@@ -39,10 +39,10 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     if let Some(Ok((people, _))) = read.of::<ReadPeople>().answer {
         people
             .iter()
-            .flat_map(|person| &person.loans)
+            .flat_map(|person| &person.grants)
             .for_each(|loan| actors.model.downloaded(node, loan));
     }
     if actors.rng.below(2) == 0 {
-        actors.commands(node, [ForgetDownload(id.long()).erase()]);
+        actors.commands(node, [ForgetDownload(id.long()).into_any()]);
     }
 }

@@ -13,7 +13,7 @@ impl Actors<'_> {
     /// Gives an invoice, or gives a grant back.
     pub fn give_or_give_back(&mut self) {
         let Some(actor) = self.someone() else { return };
-        if self.world.nodes[actor.0].kind == NodeKind::Vendor && self.rng.below(5) > 0 {
+        if self.world.nodes[actor.0].kind == NodeKind::Company && self.rng.below(5) > 0 {
             self.give(actor);
         } else if self.rng.below(3) == 0 {
             self.give_back(actor);
@@ -109,15 +109,15 @@ impl Actors<'_> {
             "giving back cut off",
             holder,
             command::GiveBack {
-                grant: grant.shown.long(),
+                grant: grant.shown_id.long(),
             },
         );
 
         if matches!(done.answer, Some(Ok(_))) {
             let kept = grant
-                .live_selectors()
+                .live_indexes()
                 .into_iter()
-                .any(|place| self.world.has_key(holder, grant.shown, place));
+                .any(|place| self.world.has_key(holder, grant.shown_id, place));
             assert!(
                 !kept,
                 "I2: {} gave back {} and has a key of it",

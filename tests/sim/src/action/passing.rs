@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     model::path::Selector,
-    sharing::recipients::OurRecipients,
+    sharing::recipients::RecipientsTask,
     step::command::{Command, Direction, ReadPeople, Recipient, Usage},
 };
 
@@ -19,14 +19,14 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         Some(person) if actors.rng.below(3) > 0 => person,
         _ => {
             let task = match actors.rng.below(4) {
-                0 => OurRecipients::Remove(to),
-                _ => OurRecipients::Add(
+                0 => RecipientsTask::Remove(to),
+                _ => RecipientsTask::Add(
                     purpose(),
                     Recipient::new(to, "carrier.example".into(), actors.selectors(false)),
                 ),
             };
             actors.say(|world| format!("{} runs {task:?}", world.name(node)));
-            actors.commands(node, [task.erase()]);
+            actors.commands(node, [task.into_any()]);
             return;
         }
     };
@@ -43,17 +43,20 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             purposes: None,
             usage,
         }
-        .erase()],
+        .into_any()],
     );
 
     let Some(Ok((people, _))) = read.of::<ReadPeople>().answer else {
         return;
     };
 
-    for loan in people.iter().flat_map(|person| &person.loans) {
+    for loan in people.iter().flat_map(|person| &person.grants) {
         actors.model.downloaded(node, loan);
         // A grant that arrived meanwhile is not among those that were looked up.
-        let Some(grant) = held.iter().find(|grant| grant.shown.long() == loan.grant) else {
+        let Some(grant) = held
+            .iter()
+            .find(|grant| grant.shown_id.long() == loan.grant)
+        else {
             continue;
         };
 

@@ -10,8 +10,8 @@ use allod_protocol::{
     operations::view,
     step::command::{
         self, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportPage,
-        ImportedView, Input, Lending, Mode, Page, PairingStage, SetItem, StatusView, WordsAre,
-        downcast,
+        ImportedView, Input, Lending, Mode, Page, PairingStage, SetItem, StatusView,
+        WordsComparison, downcast,
     },
 };
 
@@ -92,8 +92,8 @@ impl Actors<'_> {
             wrote.push((path.clone(), text));
             items.push(SetItem {
                 path,
-                explicit,
-                schema: None,
+                explicit_type: explicit,
+                schema_type: None,
                 input,
             });
         };
@@ -345,7 +345,7 @@ impl Actors<'_> {
     fn withdraw_ask(&mut self, vendor: NodeId) {
         let done = self.command(
             vendor,
-            view::Asks {
+            view::ListAsks {
                 direction: Some(AskDirection::Out),
                 only_open: false,
                 page: all(),
@@ -498,7 +498,7 @@ impl Actors<'_> {
             trusting.0,
             command::Confirm {
                 id: trusting.1,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
 
@@ -506,7 +506,7 @@ impl Actors<'_> {
             careful.0,
             command::Confirm {
                 id: careful.1,
-                words: WordsAre::Different,
+                words: WordsComparison::Different,
             },
         );
         let paired = [(inviter, scanner), (scanner, inviter)]
@@ -541,41 +541,41 @@ impl Actors<'_> {
             after: None,
         };
         let shown = [
-            command::Status {}.erase(),
-            command::Peers {}.erase(),
-            command::Invitations {}.erase(),
-            command::Sync { peer: None }.erase(),
-            view::Grants {
+            command::Status {}.into_any(),
+            command::Peers {}.into_any(),
+            command::Invitations {}.into_any(),
+            command::Sync { peer: None }.into_any(),
+            view::ListGrants {
                 direction: None,
                 peer: None,
                 page: few(),
             }
-            .erase(),
-            view::Asks {
+            .into_any(),
+            view::ListAsks {
                 direction: None,
                 only_open: false,
                 page: few(),
             }
-            .erase(),
-            view::Used {
+            .into_any(),
+            view::ListUses {
                 peer: None,
                 since: None,
                 page: few(),
             }
-            .erase(),
-            view::Log {
+            .into_any(),
+            view::ListEntries {
                 peer: None,
                 since: None,
                 page: few(),
             }
-            .erase(),
+            .into_any(),
             command::List {
                 kind: None,
                 record: None,
                 from: None,
                 page: few(),
             }
-            .erase(),
+            .into_any(),
         ];
 
         for command in shown {

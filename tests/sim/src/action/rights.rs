@@ -1,7 +1,9 @@
 //! An action that makes a rights request, or advances an open one.
 
 use allod_protocol::{
-    exchanges::rights::{Explanation, New, Reply, Request, Right, Step, SystemKeeps},
+    exchanges::rights::{
+        Explanation, Reply, Request, RequestStep, Right, SendRequest, SystemKeeps,
+    },
     model::path::Kind,
     operations::fulfil::{Fulfil, parts::PutPart},
     peer::{case::Case, relationship::Relationship},
@@ -24,17 +26,22 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
     let open = actors
         .world
-        .inspect(node, |tx| intact(Request::all_open(tx)));
+        .inspect(node, |tx| intact(Request::load_all_open(tx)));
     let task = match actors
         .rng
         .pick(&open)
         .filter(|one| !one.is_ours || actors.rng.below(3) == 0)
     {
         Some(one) => {
-            let steps: &[Step] = if one.is_ours {
-                &[Step::Withdrawn]
+            let steps: &[RequestStep] = if one.is_ours {
+                &[RequestStep::Withdrawn]
             } else {
-                &[Step::Extended, Step::Done, Step::Partly, Step::Refused]
+                &[
+                    RequestStep::Extended,
+                    RequestStep::Done,
+                    RequestStep::Partly,
+                    RequestStep::Refused,
+                ]
             };
             let system = actors
                 .model
@@ -47,7 +54,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 && actors.rng.below(4) > 0
             {
                 let part = part(system, one, actors.rng.below(2) == 0);
-                actors.commands(node, [part.erase()]);
+                actors.commands(node, [part.into_any()]);
             }
 
             let step = *actors.rng.pick(steps).expect("there are steps");
@@ -56,7 +63,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 ..Explanation::default()
             };
             let reply = Reply {
-                request: one.shown.long(),
+                request: one.shown_id.long(),
                 step,
                 explanation,
             };
@@ -66,7 +73,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 keep: Vec::new(),
                 until: None,
             }
-            .erase()
+            .into_any()
         }
         None => {
             let Some((_, peer)) = actors.peer(node) else {
@@ -77,13 +84,13 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             // Nobody lends invoices, so the model need not know of those that an answer brings.
             let paths =
                 Vec::from_iter((right != Right::Rectify).then(|| "invoice/*/total".to_owned()));
-            New {
+            SendRequest {
                 peer,
                 right,
                 paths,
                 text: String::new(),
             }
-            .erase()
+            .into_any()
         }
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));
@@ -123,7 +130,7 @@ fn part(system: &str, request: &Request, keeps: bool) -> PutPart {
     PutPart {
         system: system.to_owned(),
         person: None,
-        request: request.shown.long(),
+        request: request.shown_id.long(),
         page: 1,
         more: false,
         records: Vec::new(),

@@ -9,7 +9,7 @@ use crate::connector::Connector;
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors
         .someone()
-        .filter(|node| actors.world.nodes[node.0].kind == NodeKind::Vendor)
+        .filter(|node| actors.world.nodes[node.0].kind == NodeKind::Company)
     else {
         return;
     };

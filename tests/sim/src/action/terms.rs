@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     peer::case::Case,
-    sharing::terms::{Proposal, Propose, Reply, Response, sets::READY},
+    sharing::terms::{Proposal, Propose, Reply, Response, sets::PREDEFINED},
     step::command::Command,
 };
 
@@ -11,11 +11,13 @@ use crate::inspect::intact;
 
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
-    let mut waiting = actors.world.inspect(node, |tx| intact(Proposal::all(tx)));
+    let mut waiting = actors
+        .world
+        .inspect(node, |tx| intact(Proposal::load_all(tx)));
     waiting.retain(Proposal::is_our_turn);
     let terms = actors
         .rng
-        .pick(&READY)
+        .pick(&PREDEFINED)
         .expect("there are sets")
         .0
         .to_owned();
@@ -34,10 +36,10 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 .expect("there are responses")
                 .clone();
             Reply {
-                id: one.shown.long(),
+                id: one.shown_id.long(),
                 response,
             }
-            .erase()
+            .into_any()
         }
         None => {
             let Some((_, peer)) = actors.peer(node) else {
@@ -48,7 +50,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
                 terms,
                 until: None,
             }
-            .erase()
+            .into_any()
         }
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));

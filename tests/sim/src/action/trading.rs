@@ -6,7 +6,7 @@ use std::time::Duration;
 use allod_protocol::{
     exchanges::{offers, wishes},
     model::market::Category,
-    step::command::{AnyCommand, ChooseOffer, Command, NodeKind, Picked},
+    step::command::{AnyCommand, ChooseOffer, ChosenOffer, Command, NodeKind},
 };
 
 use super::{Actors, FIELDS};
@@ -24,7 +24,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     for node in [first, second, first] {
         let command = match actors.world.nodes[node.0].kind {
             _ if !actors.world.runs(node) => None,
-            NodeKind::Vendor => sell(actors, node),
+            NodeKind::Company => sell(actors, node),
             _ => buy(actors, node),
         };
         if let Some(command) = command {
@@ -43,24 +43,24 @@ fn sell(actors: &mut Actors<'_>, shop: NodeId) -> Option<AnyCommand> {
     let asked = *actors.rng.pick(&FIELDS)?;
     let valid = actors.pace * Duration::from_secs(actors.rng.between(3_000, 60_000));
     let offer = trade::offer(name, &[asked], actors.world.wall(shop).after(valid));
-    let wishes = output(actors, shop, offers::PeerWishes(all()))?.items;
+    let wishes = output(actors, shop, offers::ListPeerWishes(all()))?.items;
     Some(match (actors.rng.pick(&wishes), actors.rng.below(6)) {
         (Some(wish), 0..5) => offers::QuotePeer {
             wish: wish.id.long(),
             offer,
             takes_terms: actors.rng.below(4) > 0,
         }
-        .erase(),
+        .into_any(),
         (_, 5) => {
-            let own = output(actors, shop, offers::List(all()))?.items;
-            offers::Withdraw(actors.rng.pick(&own)?.id.long()).erase()
+            let own = output(actors, shop, offers::ListOffers(all()))?.items;
+            offers::WithdrawOffer(actors.rng.pick(&own)?.id.long()).into_any()
         }
-        _ => offers::Publish(offer).erase(),
+        _ => offers::PublishOffer(offer).into_any(),
     })
 }
 
 fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
-    let mut open = output(actors, person, wishes::List)?;
+    let mut open = output(actors, person, wishes::ListWishes)?;
     open.retain(|wish| wish.ended.is_none());
     let wish = match open.pop() {
         Some(wish) => wish.id,
@@ -69,7 +69,7 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
             output(actors, person, trade::wish(terms))?.id
         }
     };
-    let found = output(actors, person, wishes::Offers(wish.long()))?;
+    let found = output(actors, person, wishes::ListWishOffers(wish.long()))?;
     let (_, peer) = actors.peer(person)?;
 
     Some(match (actors.rng.pick(&found), actors.rng.below(10)) {
@@ -81,30 +81,30 @@ fn buy(actors: &mut Actors<'_>, person: NodeId) -> Option<AnyCommand> {
                 .or_insert(actors.world.now_us);
             ChooseOffer {
                 wish,
-                offer: Picked::Held(offer.id),
+                offer: ChosenOffer::Held(offer.id),
                 only: None,
                 terms: None,
-                shunned: Vec::new(),
+                avoided_markets: Vec::new(),
             }
-            .erase()
+            .into_any()
         }
-        (_, 5) => wishes::Close(wish.long()).erase(),
+        (_, 5) => wishes::CloseWish(wish.long()).into_any(),
         (_, 6) => wishes::Follow {
             peer,
             categories: Vec::new(),
         }
-        .erase(),
+        .into_any(),
         (_, 7 | 8) => wishes::Follow {
             peer,
             categories: vec![Category::Energy],
         }
-        .erase(),
-        _ => wishes::SendTo {
+        .into_any(),
+        _ => wishes::SendWish {
             wish: wish.long(),
             peer,
             tells: Vec::new(),
             says: "green power".to_owned(),
         }
-        .erase(),
+        .into_any(),
     })
 }

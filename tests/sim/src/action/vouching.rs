@@ -4,8 +4,8 @@
 use crate::inspect::intact;
 use allod_protocol::{
     peer::{
-        domain::{self, Checked, Found, Listed},
-        restore_key::{self, Looked},
+        domain::{self, CheckResult, ListedAddresses, RecordCheck},
+        restore_key::{self, RecordKeyCheck},
     },
     step::command::Command,
     step::command::NodeKind,
@@ -15,7 +15,7 @@ use super::Actors;
 
 pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(node) = actors.someone() else { return };
-    if let Ok(Some(check)) = actors.world.would_answer(node, domain::Due(None)) {
+    if let Ok(Some(check)) = actors.world.would_answer(node, domain::NextCheck(None)) {
         actors.say(|world| {
             format!(
                 "{} finds the key of {}",
@@ -25,11 +25,11 @@ pub(super) fn act(actors: &mut Actors<'_>) {
         });
         actors.commands(
             node,
-            [Checked(check, Found::Named, Listed::default()).erase()],
+            [RecordCheck(check, CheckResult::Named, ListedAddresses::default()).into_any()],
         );
     }
 
-    if let Ok(Some(look)) = actors.world.would_answer(node, restore_key::Due) {
+    if let Ok(Some(look)) = actors.world.would_answer(node, restore_key::NextKeyCheck) {
         let is_named = actors.rng.below(3) > 0;
         actors.say(|world| {
             format!(
@@ -45,13 +45,20 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             .world
             .nodes
             .iter()
-            .filter(|node| is_named && node.kind == NodeKind::Vendor);
+            .filter(|node| is_named && node.kind == NodeKind::Company);
         let keys = company.flat_map(|company| {
             actors
                 .world
-                .inspect(company.id, |tx| intact(restore_key::recent(tx)))
+                .inspect(company.id, |tx| intact(restore_key::load_recent(tx)))
         });
         let named = keys.map(|restore| restore.key).collect();
-        actors.commands(node, [Looked { look, named }.erase()]);
+        actors.commands(
+            node,
+            [RecordKeyCheck {
+                check: look,
+                published_keys: named,
+            }
+            .into_any()],
+        );
     }
 }

@@ -1,7 +1,7 @@
 //! An action in which a node writes a message to a peer, or mutes it.
 
 use allod_protocol::{
-    exchanges::threads::{Mute, NeedsNoAnswer, Write},
+    exchanges::threads::{MarkNoAnswerNeeded, Mute, WriteMessage},
     step::command::Command,
 };
 
@@ -18,13 +18,13 @@ pub(super) fn act(actors: &mut Actors<'_>) {
             peer,
             is_muted: actors.rng.below(2) == 0,
         }
-        .erase(),
-        2 => NeedsNoAnswer(peer).erase(),
-        _ => Write {
+        .into_any(),
+        2 => MarkNoAnswerNeeded(peer).into_any(),
+        _ => WriteMessage {
             peer,
             text: "Your order is ready.".to_owned(),
         }
-        .erase(),
+        .into_any(),
     };
     actors.say(|world| format!("{} runs {task:?}", world.name(node)));
     actors.commands(node, [task]);

@@ -207,7 +207,7 @@ fn payload_headers(loot: &Loot) -> Vec<(Vec<u8>, Header)> {
     let headers = loot
         .rows
         .iter()
-        .filter(|(key, _)| Table::of(key) == Some(Table::Entries));
+        .filter(|(key, _)| Table::from_key(key) == Some(Table::Entries));
     let headers = headers.filter(|(key, _)| key.last() == Some(&(EntryPart::Header as u8)));
     let payload = |(key, stored): &(Vec<u8>, Vec<u8>)| {
         let header =
@@ -249,9 +249,9 @@ fn row_places(loot: &Loot, names: &[String]) -> Vec<RowPlace> {
     let mut by_bucket: BTreeMap<u8, Vec<SecretKey>> = BTreeMap::new();
     let mut places = Vec::new();
     for key in keys {
-        let padding = match Table::of(&key).map(Table::sealing) {
+        let padding = match Table::from_key(&key).map(Table::sealing) {
             Some(Sealing::Padded) => Padding::Padme,
-            Some(Sealing::Tight) => Padding::None,
+            Some(Sealing::Unpadded) => Padding::None,
             Some(Sealing::Raw) | None => continue,
         };
         let Some(bucket) = Key::bucket_of(&key) else {
@@ -294,10 +294,10 @@ fn keys_of_name(loot: &Loot, vault: &Vault, name: &str) -> Vec<Key> {
     for last in tombstones.chain([&[0xff; 15][..]]) {
         keys.push(
             Key::table(Table::RecordPacks)
-                .and(&record[..1])
-                .and(&kind)
-                .and(&record[..1])
-                .and(last),
+                .join(&record[..1])
+                .join(&kind)
+                .join(&record[..1])
+                .join(last),
         );
     }
 

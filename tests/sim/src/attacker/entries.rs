@@ -11,7 +11,7 @@ use allod_protocol::{
         id::{GrantId, LogId, Pseudonym},
     },
     peer::{
-        log::{OwnLog, TheirLog},
+        log::{OwnLog, PeerLog},
         relationship::Relationship,
     },
     step::table::{EntryPart, Table},
@@ -50,7 +50,7 @@ impl Entries {
     pub(super) fn of_rows(loot: &Loot, relationships: &[Relationship]) -> Self {
         let mut entries = Self::default();
         for relationship in relationships {
-            for log in [relationship.my_log, relationship.their_log] {
+            for log in [relationship.my_first_log, relationship.their_first_log] {
                 entries.tags.insert(log, relationship.tag);
             }
         }
@@ -58,7 +58,7 @@ impl Entries {
         for (key, stored) in loot
             .rows
             .iter()
-            .filter(|(key, _)| Table::of(key) == Some(Table::Entries))
+            .filter(|(key, _)| Table::from_key(key) == Some(Table::Entries))
         {
             let Some(log) = key.get(1..17) else {
                 continue;
@@ -117,8 +117,10 @@ impl Entries {
         let mut starts: BTreeSet<(LogId, u64, [u8; 32])> = BTreeSet::new();
         for row in rows {
             let place = match row.table {
-                Table::OwnLogs => row.read::<OwnLog>().map(|log| (log.log, log.next)),
-                Table::TheirLogs => row.read::<TheirLog>().map(|log| (log.log, log.next)),
+                Table::OwnLogs => row.read::<OwnLog>().map(|log| (log.log, log.next_sequence)),
+                Table::TheirLogs => row
+                    .read::<PeerLog>()
+                    .map(|log| (log.log, log.next_sequence)),
                 _ => None,
             };
             if let Some((log, next)) = place {
@@ -148,7 +150,7 @@ impl Entries {
             let mut chain = ChainValue::from_bytes(window);
             let mut sequence = next;
             loop {
-                let (after, body_key, payload_key) = chain.step(log.as_bytes(), sequence);
+                let (after, body_key, payload_key) = chain.advance(log.as_bytes(), sequence);
                 if !self.open_one(log, sequence, &body_key, &payload_key, spoils) {
                     break;
                 }

@@ -16,7 +16,7 @@ use allod_crypto::{
 use allod_protocol::{
     model::{codec::Coded, id::RouteId},
     peer::relationship::Relationship,
-    wire::session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, Sync},
+    wire::session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, SyncMessage},
 };
 use rand_core::{TryCryptoRng, TryRng, utils};
 
@@ -167,7 +167,7 @@ pub(super) fn listen(
 
         for plain in asked.chain(told).flatten() {
             spoils.plaintexts.push(plain.to_vec());
-            if let Ok(sync) = Sync::decode(&plain) {
+            if let Ok(sync) = SyncMessage::decode(&plain) {
                 sync.entries
                     .iter()
                     .for_each(|entry| entries.heard(entry.clone()));
@@ -184,8 +184,8 @@ fn sides(relationships: &[Relationship]) -> Vec<Side> {
             sides
                 .entry((keys.my_route, keys.their_route))
                 .or_insert_with(|| Side {
-                    mine: relationship.agreement(),
-                    theirs: relationship.their_static,
+                    mine: relationship.agreement_identity(),
+                    theirs: relationship.their_static_key,
                     role: relationship.side.role(),
                     generation: keys.generation,
                     my_route: keys.my_route,

@@ -77,7 +77,7 @@ impl Exposed for World {
             .disk
             .rows()
             .keys()
-            .filter(|key| Table::of(key) == Some(Table::Grants));
+            .filter(|key| Table::from_key(key) == Some(Table::Grants));
         rows.map(|key| GrantId::from_bytes(Key::from_stored(key.clone()).second_id()))
             .collect()
     }

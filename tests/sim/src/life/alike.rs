@@ -5,11 +5,11 @@ use std::time::Duration;
 use allod_protocol::{
     dispatch::cases,
     exchanges::offers::PeerWish,
-    model::{id::RelationshipId, market::IntentId},
+    model::{id::RelationshipId, market::WishId},
     peer::case::Case,
     sharing::grant::Grant,
     step::{
-        command::{Direction, Mode, PeerState, Purge},
+        command::{Direction, Mode, PeerState, PurgeState},
         table::Key,
     },
 };
@@ -57,8 +57,8 @@ impl Life {
             "{name} is told that something waits for {peer}"
         );
         assert_eq!(
-            (shown.mine_seq, shown.theirs_seq),
-            (theirs.theirs_seq, theirs.mine_seq),
+            (shown.our_sequence, shown.their_sequence),
+            (theirs.their_sequence, theirs.our_sequence),
             "{name} and {peer}"
         );
 
@@ -140,7 +140,7 @@ impl Life {
         peer: RelationshipId,
         id: &str,
     ) -> bool {
-        let Some(wish) = IntentId::whole(id) else {
+        let Some(wish) = WishId::parse(id) else {
             return false;
         };
 
@@ -198,7 +198,7 @@ impl Life {
             given.id
         );
         assert!(
-            given.purge == Purge::Confirmed || given.is_lost(),
+            given.purge == PurgeState::Confirmed || given.is_purge_lost(),
             "{name} never heard that {reader} dropped {}",
             given.id
         );

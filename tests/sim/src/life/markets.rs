@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     peer::{
-        markets::{Market, Markets},
+        markets::{ManageMarkets, Market},
         relationship::Relationship,
     },
     step::command::NodeKind,
@@ -57,7 +57,7 @@ impl Life {
     pub(super) fn choose_markets(&mut self) {
         for id in self.ids() {
             if id.0 == 0
-                || self.world.nodes[id.0].kind == NodeKind::Vendor
+                || self.world.nodes[id.0].kind == NodeKind::Company
                 || self.market_rng.below(3) > 0
             {
                 self.world.add_market(id, NAMES[0]);
@@ -72,7 +72,7 @@ impl Life {
             .world
             .nodes
             .iter()
-            .find(|node| node.kind == NodeKind::Vendor)
+            .find(|node| node.kind == NodeKind::Company)
             .map(|node| node.id);
         let Some(vendor) = vendor else {
             return;
@@ -102,9 +102,12 @@ impl Life {
                     sells: Vec::new(),
                     areas: Vec::new(),
                 };
-                self.world.command(victim, Markets::Add(market));
+                self.world.command(victim, ManageMarkets::Add(market));
             }
-            11 => drop(self.world.command(victim, Markets::Remove(url(NAMES[1])))),
+            11 => drop(
+                self.world
+                    .command(victim, ManageMarkets::Remove(url(NAMES[1]))),
+            ),
             12..=24 if self.world.markets.temper.lies > 0 => self.world.lie(),
             _ => {}
         }
@@ -129,11 +132,13 @@ impl Life {
 
     /// Whether a node reads a box at which another calls it.
     pub(super) fn finds_box(&self, from: NodeId, to: NodeId, tag: &Hash) -> bool {
-        let all = self.world.inspect(from, |tx| intact(Relationship::all(tx)));
+        let all = self
+            .world
+            .inspect(from, |tx| intact(Relationship::load_all(tx)));
         let mut boxes = all
             .iter()
             .filter(|known| known.tag == *tag)
-            .flat_map(|known| known.boxes.shared());
+            .flat_map(|known| known.boxes.shared_boxes());
         boxes.any(|(at, name)| {
             self.world
                 .reader_of(&(at.url, name))

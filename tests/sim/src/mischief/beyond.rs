@@ -19,7 +19,7 @@ use allod_protocol::{
     wire::{
         body::{CellRef, Cells, KeysChanged, KeysPayload, Purged, Read},
         pair::PairRequest,
-        session::Sync,
+        session::SyncMessage,
     },
 };
 
@@ -180,7 +180,7 @@ pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
     };
 
     let entries = back.entries(world, 1..=back.written(world));
-    let said = Sync {
+    let said = SyncMessage {
         have: Vec::new(),
         ..back.message(world, entries)
     };

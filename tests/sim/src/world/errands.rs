@@ -7,7 +7,7 @@ use allod_protocol::{
         market::{BoxAddress, BoxName, MarketAccess},
     },
     step::{
-        effect::{Errand, OwnBox, Serves},
+        effect::{BoxAudience, MarketAction, OwnBox},
         event::Event,
     },
     wire::post::Post,
@@ -23,9 +23,9 @@ use crate::{
 const HEAD_START_US: u64 = 2_000_000;
 
 impl World {
-    pub(super) fn run_errand(&mut self, from: Process, errand: Errand) {
+    pub(super) fn run_errand(&mut self, from: Process, errand: MarketAction) {
         match errand {
-            Errand::Dial {
+            MarketAction::Dial {
                 outbound_id,
                 addresses,
                 boxes,
@@ -69,22 +69,22 @@ impl World {
                     },
                 );
             }
-            Errand::Open(OwnBox {
+            MarketAction::Open(OwnBox {
                 market,
                 secret,
-                serves,
+                audience: serves,
             }) => {
                 let place = self.contact(from, &market, secret.name());
                 self.markets.readers.insert(place.clone(), (from, serves));
                 self.read_box(&place);
             }
-            Errand::Close(OwnBox { market, secret, .. }) => {
+            MarketAction::Close(OwnBox { market, secret, .. }) => {
                 let place = self.contact(from, &market, secret.name());
                 self.markets.readers.remove(&place);
                 self.markets.boxes.remove(&place);
                 self.break_links_through(|through| *through == place);
             }
-            Errand::Keep {
+            MarketAction::Store {
                 outbound_id,
                 boxes,
                 post,
@@ -101,7 +101,7 @@ impl World {
                 }
 
                 let event = if is_stored {
-                    Event::Stored { outbound_id }
+                    Event::PostStored { outbound_id }
                 } else {
                     Event::Failed { outbound_id }
                 };
@@ -120,7 +120,7 @@ impl World {
 
     /// The running process that reads a box now.
     #[must_use]
-    pub fn reader_of(&self, place: &Place) -> Option<(Process, Serves)> {
+    pub fn reader_of(&self, place: &Place) -> Option<(Process, BoxAudience)> {
         let reader = if self.markets.down.contains(&place.0) {
             None
         } else {
@@ -228,7 +228,7 @@ impl World {
     /// Opens a box whose reader runs, and hands out all that lies in it.
     fn read_box(&mut self, place: &Place) {
         if let Some((reader, serves)) = self.reader_of(place) {
-            if let Serves::Peer(peer) = serves
+            if let BoxAudience::Peer(peer) = serves
                 && !self.markets.boxes.contains_key(place)
             {
                 let address = BoxAddress {
@@ -261,7 +261,7 @@ impl World {
 
     /// Takes a post. Returns whether the market says that it stored it.
     fn keep(&mut self, posted: Posted) -> bool {
-        let Ok(Post::Kept { slot, .. }) = Post::read(&posted.bytes) else {
+        let Ok(Post::Kept { slot, .. }) = Post::decode(&posted.bytes) else {
             panic!("a node posts only kept messages")
         };
 
@@ -370,9 +370,9 @@ impl World {
         }
 
         match serves {
-            Serves::Peer(peer) => self.receive(reader.node, Event::Collected { peer, post }),
-            Serves::Counter => self.receive(reader.node, Event::CollectedAtCounter { post }),
-            Serves::Invitation(_) => {}
+            BoxAudience::Peer(peer) => self.receive(reader.node, Event::Collected { peer, post }),
+            BoxAudience::Counter => self.receive(reader.node, Event::CollectedAtCounter { post }),
+            BoxAudience::Invitation(_) => {}
         }
     }
 

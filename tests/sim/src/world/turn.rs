@@ -8,7 +8,7 @@ use allod_protocol::{
     engine::Step,
     step::{
         command::WatchEvent,
-        effect::{Effect, Errand, Message},
+        effect::{Effect, MarketAction, Message},
         event::Event,
         store::{Batch, Overlay},
     },
@@ -296,7 +296,7 @@ impl World {
                 }
                 self.answers.insert(ticket.0, outcome);
             }
-            Effect::Happened(happening) => self.happens(id, happening),
+            Effect::Notify(happening) => self.happens(id, happening),
             Effect::Send {
                 outbound_id,
                 link,
@@ -440,16 +440,16 @@ fn in_words(event: &Event) -> String {
         }
         Event::Failed { outbound_id } => format!("no answer to {outbound_id}"),
         Event::Hint { topic, .. } => format!("a hint on topic {topic}"),
-        Event::Room { is_short } => (if *is_short {
+        Event::DiskLow { is_low: is_short } => (if *is_short {
             "a disk that is nearly full"
         } else {
             "a disk with room"
         })
         .to_owned(),
-        Event::Full { is_full } => format!("a disk that is full: {is_full}"),
+        Event::DiskFull { is_full } => format!("a disk that is full: {is_full}"),
         Event::VaultReplaced => "its vault is replaced".to_owned(),
         Event::CalledAtBox { link, .. } => format!("is called at a box over link {link}"),
-        Event::Stored { outbound_id } => format!("outbound {outbound_id} is stored"),
+        Event::PostStored { outbound_id } => format!("outbound {outbound_id} is stored"),
         Event::Collected { post, .. } | Event::CollectedAtCounter { post } => {
             format!("collects {} bytes", post.len())
         }
@@ -466,7 +466,7 @@ fn effect_in_words(effect: &Effect) -> String {
     };
     match effect {
         Effect::Reply { ticket, .. } => format!("answers command {}", ticket.0),
-        Effect::Happened(happening) => format!(
+        Effect::Notify(happening) => format!(
             "tells its watchers: {} {:?}",
             happening.event, happening.peer
         ),
@@ -494,7 +494,7 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Refuse { exchange } => format!("refuses request {exchange}"),
         Effect::Publish { topic, .. } => format!("hints on topic {topic}"),
         Effect::Subscribe { topics } => format!("listens to {} topics", topics.len()),
-        Effect::Market(Errand::Dial {
+        Effect::Market(MarketAction::Dial {
             outbound_id,
             addresses,
             boxes,
@@ -504,13 +504,13 @@ fn effect_in_words(effect: &Effect) -> String {
                 boxes.len()
             )
         }
-        Effect::Market(Errand::Open(own)) => {
-            format!("opens a box for {:?} at {}", own.serves, own.market.url)
+        Effect::Market(MarketAction::Open(own)) => {
+            format!("opens a box for {:?} at {}", own.audience, own.market.url)
         }
-        Effect::Market(Errand::Close(own)) => {
-            format!("closes a box for {:?} at {}", own.serves, own.market.url)
+        Effect::Market(MarketAction::Close(own)) => {
+            format!("closes a box for {:?} at {}", own.audience, own.market.url)
         }
-        Effect::Market(Errand::Keep {
+        Effect::Market(MarketAction::Store {
             outbound_id, post, ..
         }) => {
             format!("posts {} bytes as outbound {outbound_id}", post.len())

@@ -286,7 +286,7 @@ fn a_live_read_under_a_grant_to_somebody_else_is_answered_with_nothing() {
     let vault = node.vault();
     let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
-    let relationship = Relationship::named(&tx, "alice").unwrap();
+    let relationship = Relationship::resolve(&tx, "alice").unwrap();
 
     let read = Body::Read(Read {
         grant,

@@ -13,7 +13,7 @@ use allod_protocol::{
     peer::{case::Case, log, relationship::Relationship},
     sharing::{flight, grant::Grant},
     step::tx::Tx,
-    wire::body::{CellPlace, CellRef, Cells, CellsPayload},
+    wire::body::{CellContext, CellRef, Cells, CellsPayload},
 };
 use allod_sim::attacker::{SealedCell, Search, plunder, simulated::Exposed};
 use allod_sim::{World, network::NodeId, rng::TestRng};
@@ -35,7 +35,7 @@ fn of_all_places_a_cell_opens_in_its_own() {
         let bit = |place: u32| u8::try_from(number >> place & 1).unwrap();
         let selector = &selectors[usize::from(bit(0) + 2 * bit(1))];
         let record = (bit(2) == 1).then(|| Pseudonym::from_bytes([1 + bit(3); 16]));
-        let place = CellPlace {
+        let place = CellContext {
             relationship: &[bit(4); 32],
             log: LogId::from_bytes([bit(5); 16]),
             grant: GrantId::from_bytes([bit(6); 16]),
@@ -71,7 +71,7 @@ fn send_moved(world: &mut World, alice: NodeId, peer: &str, cell: &SealedCell, r
     let vault = node.vault();
     let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
-    let relationship = Relationship::named(&tx, peer).unwrap();
+    let relationship = Relationship::resolve(&tx, peer).unwrap();
     let payload = CellsPayload {
         cells: vec![cell.sealed.clone().into()],
     }
@@ -84,7 +84,7 @@ fn send_moved(world: &mut World, alice: NodeId, peer: &str, cell: &SealedCell, r
     let mut grant = Grant::find(&tx, relationship.id, cell.grant)
         .unwrap()
         .unwrap();
-    flight::note_flight(&mut tx, &relationship, &mut grant, sequence).unwrap();
+    flight::mark_in_flight(&mut tx, &relationship, &mut grant, sequence).unwrap();
     grant.save(&mut tx);
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();

@@ -8,7 +8,7 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::step::{
-    command::{Mode, Purge},
+    command::{Mode, PurgeState},
     table::Table,
 };
 use allod_sim::attacker::{Loot, Search, plunder, simulated::Exposed};
@@ -152,7 +152,7 @@ fn what_was_lent_and_not_yet_delivered_when_it_was_taken_back_never_arrives() {
         world.revoke_fields(alice, shop, &["contact/me/city"]);
         let kept = world.nodes[alice.0].disk.rows().keys();
         let payloads = kept
-            .filter(|key| Table::of(key) == Some(Table::Entries) && key.last() == Some(&2))
+            .filter(|key| Table::from_key(key) == Some(Table::Entries) && key.last() == Some(&2))
             .count();
         assert_eq!(
             payloads, 0,
@@ -186,7 +186,7 @@ fn a_revocation_destroys_the_owners_own_keys_of_the_grant_and_drops_what_was_to_
             .disk
             .rows()
             .keys()
-            .filter(|key| Table::of(key) == Some(table))
+            .filter(|key| Table::from_key(key) == Some(table))
             .count()
     };
 
@@ -195,7 +195,7 @@ fn a_revocation_destroys_the_owners_own_keys_of_the_grant_and_drops_what_was_to_
             .disk
             .rows()
             .keys()
-            .filter(|key| Table::of(key) == Some(Table::Entries));
+            .filter(|key| Table::from_key(key) == Some(Table::Entries));
         entries.filter(|key| key.last() == Some(&2)).count()
     };
     assert_eq!((rows(&world, Table::FieldKeys), payloads(&world)), (2, 1));
@@ -244,7 +244,7 @@ fn after_purged_the_vendors_home_opens_nothing_of_the_grant() {
 
     world.revoke(alice, &grant);
     world.settle();
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 
     let live = plunder(&world.stolen_disk(shop), Search::Everything);
     assert!(

@@ -23,15 +23,15 @@ fn names_of_others(world: &mut World, node: NodeId, peer: &str) -> BTreeSet<[u8;
     let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let mut names = BTreeSet::new();
-    for other in Relationship::all(&tx)
+    for other in Relationship::load_all(&tx)
         .unwrap()
         .into_iter()
         .filter(|other| other.petname != peer)
     {
         names.extend([
             *other.id.as_bytes(),
-            *other.my_log.as_bytes(),
-            *other.their_log.as_bytes(),
+            *other.my_first_log.as_bytes(),
+            *other.their_first_log.as_bytes(),
         ]);
         let grants = tx.scan_raw(&Key::grants_of(other.id), None, 1_000).unwrap();
         names.extend(grants.iter().map(|(key, _)| key.second_id()));

@@ -9,7 +9,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::refusal::Code,
     step::{
-        command::{self, GrantState, Purge},
+        command::{self, GrantState, PurgeState},
         table::Table,
     },
 };
@@ -78,7 +78,7 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
         assert_eq!(known, ["Paris"], "boundary {boundary}");
         assert_eq!(
             world.grant_of(alice, &grant).purge,
-            Purge::Confirmed,
+            PurgeState::Confirmed,
             "boundary {boundary}"
         );
 
@@ -87,7 +87,7 @@ fn revoke_and_crash(victim_is_owner: bool, boundary: u64) -> Option<bool> {
                 .disk
                 .rows()
                 .keys()
-                .filter(|key| Table::of(key) == Some(table))
+                .filter(|key| Table::from_key(key) == Some(table))
                 .count();
             assert_eq!(left, 0, "boundary {boundary}: {table:?}");
         }

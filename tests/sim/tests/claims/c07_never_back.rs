@@ -6,7 +6,7 @@ use allod_crypto::Vault;
 use allod_protocol::{
     model::{codec::Coded, refusal::Code, time::Timestamp},
     peer::{
-        log::{self, HeadReceived, Received},
+        log::{self, EntryReceived, HeadReceived},
         relationship::Relationship,
     },
     step::{
@@ -16,7 +16,7 @@ use allod_protocol::{
     },
     wire::{
         header::{ENTRY_DOMAIN, Header, SignedHead, WireEntry},
-        session::{SessionAnswer, Sync},
+        session::{SessionAnswer, SyncMessage},
     },
 };
 use allod_sim::attacker::{Search, plunder, simulated::Exposed};
@@ -30,9 +30,12 @@ fn their_log(world: &mut World, node: NodeId, peer: &str) -> (u64, Option<(u64, 
     let now = node.now(now_us);
     let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
-    let relationship = Relationship::named(&tx, peer).unwrap();
-    let their = log::theirs(&tx, &relationship).unwrap();
-    (their.next, their.head.map(|head| (head.sequence, head.at)))
+    let relationship = Relationship::resolve(&tx, peer).unwrap();
+    let their = log::load_peer(&tx, &relationship).unwrap();
+    (
+        their.next_sequence,
+        their.head.map(|head| (head.sequence, head.at)),
+    )
 }
 
 /// Lets a node receive part of a peer's log on a copy of its disk, and returns the result and the
@@ -49,7 +52,7 @@ fn take_in<T>(
     let now = node.now(now_us);
     let mut rng = node.rng.clone();
     let mut tx = Tx::new(&node.disk, &vault, &mut rng, now);
-    let relationship = Relationship::named(&tx, peer).unwrap();
+    let relationship = Relationship::resolve(&tx, peer).unwrap();
     let came = take(&mut tx, &relationship);
     let written = tx.written_key_count();
     (came, written)
@@ -88,7 +91,7 @@ fn overheard(seed: u64) -> Overheard {
     let spoils = plunder(&world.loot(shop, Vec::new()), Search::Keys);
     let mut heads = Vec::new();
     let mut entries = Vec::new();
-    for Sync {
+    for SyncMessage {
         heads: told,
         entries: brought,
         ..
@@ -149,7 +152,7 @@ fn no_head_and_no_entry_that_was_ever_sent_moves_a_vendor_back_also_after_a_rest
             let (came, written) = take_in(&mut world, shop, "alice", |tx, alice| {
                 log::receive(tx, alice, entry)
             });
-            assert!(matches!(came, Ok(Received::Known)), "{came:?}");
+            assert!(matches!(came, Ok(EntryReceived::Known)), "{came:?}");
             assert_eq!(written, 0);
         }
 
@@ -407,14 +410,17 @@ fn proofs(world: &mut World, node: NodeId) -> (allod_crypto::VerifyKey, Vec<Vec<
     let now = node.now(world.now_us);
     let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
-    let relationship = Relationship::named(&tx, "alice").unwrap();
+    let relationship = Relationship::resolve(&tx, "alice").unwrap();
     let rows = tx
         .scan_raw(&Key::table(Table::ForkProofs), None, 10)
         .unwrap();
     let logs: BTreeSet<_> = rows.iter().map(|(key, _)| key.first_id()).collect();
     assert_eq!(
         logs,
-        BTreeSet::from([*relationship.id.scope(relationship.their_log).as_bytes()])
+        BTreeSet::from([*relationship
+            .id
+            .scope(relationship.their_first_log)
+            .as_bytes()])
     );
 
     (

@@ -20,7 +20,7 @@ fn known(world: &mut World, node: NodeId, peer: &str) -> Relationship {
     let now = node.now(now_us);
     let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
-    Relationship::named(&tx, peer).unwrap()
+    Relationship::resolve(&tx, peer).unwrap()
 }
 
 #[test]
@@ -34,10 +34,13 @@ fn both_sides_hold_each_others_keys_ids_and_opposite_roles() {
 
     for (one, other) in [(&ours, &theirs), (&theirs, &ours)] {
         assert_eq!(one.their_key(), other.my_key());
-        assert_eq!(one.their_static, other.agreement().public());
-        assert_eq!((one.my_log, one.their_log), (other.their_log, other.my_log));
-        let mine = one.speaking();
-        let their = other.speaking();
+        assert_eq!(one.their_static_key, other.agreement_identity().public());
+        assert_eq!(
+            (one.my_first_log, one.their_first_log),
+            (other.their_first_log, other.my_first_log)
+        );
+        let mine = one.hello_keys();
+        let their = other.hello_keys();
         assert_eq!(
             (mine.my_route, mine.their_route),
             (their.their_route, their.my_route)
@@ -63,7 +66,8 @@ fn handshake(
 
 fn invitation(rng: &mut TestRng) -> (Invitation, BundleSecrets) {
     let secrets = BundleSecrets::generate(rng);
-    let address = allod_protocol::model::address::dial_address("/ip4/192.0.2.1/tcp/4433").unwrap();
+    let address =
+        allod_protocol::model::address::parse_multiaddr("/ip4/192.0.2.1/tcp/4433").unwrap();
     (
         Invitation::new(secrets.bundle().hash(), vec![address], 1_800_000_000, rng).unwrap(),
         secrets,

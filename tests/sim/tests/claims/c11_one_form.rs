@@ -9,7 +9,7 @@ use allod_protocol::{
     dispatch::kinds::Body,
     model::{codec::Coded, time::Timestamp},
     peer::{
-        log::{OwnLog, TheirLog},
+        log::{OwnLog, PeerLog},
         relationship::Relationship,
     },
     sharing::grant::Grant,
@@ -18,7 +18,7 @@ use allod_protocol::{
         header::{Header, SignedHead},
         hint,
         pair::{PairAnswer, PairRequest},
-        session::{SessionAnswer, SessionRequest, Sync},
+        session::{SessionAnswer, SessionRequest, SyncMessage},
     },
 };
 use allod_sim::attacker::{Search, plunder, simulated::Exposed};
@@ -52,12 +52,12 @@ fn decoders() -> Vec<Decoder> {
         ("session answer", coded::<SessionAnswer>),
         ("pair request", coded::<PairRequest>),
         ("pair answer", coded::<PairAnswer>),
-        ("sync", coded::<Sync>),
+        ("sync", coded::<SyncMessage>),
         ("body on the wire", |bytes| {
             coded::<WireBody>(bytes)
                 && WireBody::decode(bytes).is_ok_and(|wire| {
                     Body::decode_with_extras(wire.kind, &wire.bytes).is_ok_and(|(body, extras)| {
-                        assert_eq!(extras.behind(body.encode()), wire.bytes);
+                        assert_eq!(extras.append_to(body.encode()), wire.bytes);
                         true
                     })
                 })
@@ -66,7 +66,7 @@ fn decoders() -> Vec<Decoder> {
             (0..24)
                 .filter_map(|kind| Body::decode_with_extras(kind, bytes).ok())
                 .fold(false, |known, (body, extras)| {
-                    assert_eq!(extras.behind(body.encode()), bytes);
+                    assert_eq!(extras.append_to(body.encode()), bytes);
                     known | !matches!(body, Body::Unknown { .. })
                 })
         }),
@@ -107,7 +107,7 @@ fn decoders() -> Vec<Decoder> {
         ("grant row", coded::<Grant>),
         ("relationship row", coded::<Relationship>),
         ("log rows", |bytes| {
-            coded::<OwnLog>(bytes) | coded::<TheirLog>(bytes)
+            coded::<OwnLog>(bytes) | coded::<PeerLog>(bytes)
         }),
     ]
 }
@@ -176,9 +176,9 @@ fn samples() -> Vec<Vec<u8>> {
         .map(|wire| wire.bytes)
         .collect();
     samples.extend(bodies);
-    let syncs: Vec<Sync> = samples
+    let syncs: Vec<SyncMessage> = samples
         .iter()
-        .filter_map(|sample| Sync::decode(sample).ok())
+        .filter_map(|sample| SyncMessage::decode(sample).ok())
         .collect();
     samples.extend(syncs.iter().flat_map(|sync| &sync.heads).map(Coded::encode));
 

@@ -13,7 +13,7 @@ use std::{collections::HashSet, time::Duration};
 use allod_crypto::{Role, Vault};
 use allod_protocol::{
     peer::{case::Case, relationship::Relationship},
-    sharing::terms::{Proposal, Propose, sets::Sets, text_hash},
+    sharing::terms::{Proposal, Propose, sets::SetsTask, text_hash},
     step::{command::NodeKind, effect::Channel, tx::Tx},
     wire::hint,
 };
@@ -126,7 +126,7 @@ fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) ->
     let now = node.now(world.now_us);
     let mut rng = node.rng.clone();
     let tx = Tx::new(&node.disk, &vault, &mut rng, now);
-    say(&Relationship::named(&tx, "ana").expect("they are paired"))
+    say(&Relationship::resolve(&tx, "ana").expect("they are paired"))
 }
 
 /// The tags by which this vendor knows hints of ana, and ana its own.
@@ -156,7 +156,7 @@ fn live(seed: u64, her_role: Role) -> (World, [(NodeId, Vault); 2]) {
 
     for vendor in vendors {
         world
-            .outcome(vendor, Sets::Accept(vec![TERMS.to_owned()]))
+            .outcome(vendor, SetsTask::Accept(vec![TERMS.to_owned()]))
             .expect("it is a company");
         let peer = world.name(vendor).to_owned();
         world
@@ -356,7 +356,9 @@ fn two_vendors_are_told_one_mailbox_no_more_often_than_strangers_are() {
 fn the_same_terms_have_other_hashes_at_each_vendor() {
     let (world, vendors) = live(12_101, Role::Inviter);
     let [one, other] = vendors.map(|(vendor, _)| {
-        world.inspect(vendor, |tx| Proposal::all(tx).expect("it reads").remove(0))
+        world.inspect(vendor, |tx| {
+            Proposal::load_all(tx).expect("it reads").remove(0)
+        })
     });
     assert_eq!(one.body.text().clauses, other.body.text().clauses);
     assert_ne!(text_hash(one.body.text()), text_hash(other.body.text()));

@@ -48,7 +48,7 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
     let now = node.now(now_us);
     let mut rng = node.rng.clone();
     let relationship =
-        Relationship::named(&Tx::new(&node.disk, &vault, &mut rng, now), "shop").unwrap();
+        Relationship::resolve(&Tx::new(&node.disk, &vault, &mut rng, now), "shop").unwrap();
 
     // Alice invited, the shop hints: not from the inviter.
     let key = relationship.hint_key();

@@ -4,11 +4,11 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    exchanges::rights::{Explanation, New, Reply, Right, Step},
+    exchanges::rights::{Explanation, Reply, RequestStep, Right, SendRequest},
     model::{path::Kind, refusal::Refusal},
     operations::{fulfil::Fulfil, view},
     sharing::gift::acceptance::Decide,
-    step::command::{self, Direction, GrantState, Missing, Mode},
+    step::command::{self, Direction, GrantState, Mode, OnMissingField},
 };
 use allod_sim::{
     World,
@@ -63,7 +63,7 @@ fn waiting(world: &mut World, node: NodeId) -> Vec<String> {
         let waits = one
             .fields
             .iter()
-            .filter(|(field, _)| one.waiting.contains(field));
+            .filter(|(field, _)| one.unaccepted.contains(field));
         texts.extend(waits.map(|(_, view)| text_of(&view.value)));
     }
 
@@ -77,13 +77,13 @@ fn totals_at(world: &mut World, bank: NodeId, alice: NodeId) -> Vec<String> {
 }
 
 fn answered_access(world: &mut World, alice: NodeId, shop: NodeId) {
-    let new = New {
+    let new = SendRequest {
         peer: "shop".to_owned(),
         right: Right::Access,
         paths: Vec::new(),
         text: String::new(),
     };
-    let request = world.outcome(alice, new).unwrap().request.shown.long();
+    let request = world.outcome(alice, new).unwrap().request.shown_id.long();
     world.settle();
     let explanation = Explanation {
         ground: String::new(),
@@ -92,7 +92,7 @@ fn answered_access(world: &mut World, alice: NodeId, shop: NodeId) {
     };
     let reply = Reply {
         request,
-        step: Step::Done,
+        step: RequestStep::Done,
         explanation,
     };
 
@@ -152,7 +152,7 @@ fn a_star_takes_no_gift_that_waits_and_no_later_yes_widens_it() {
             tx,
             None,
             &selectors.map(|one| one.parse().unwrap()),
-            Missing::Skipped,
+            OnMissingField::Skip,
         )
         .unwrap()
     });

@@ -86,7 +86,7 @@ impl Live {
     fn pseudonym(&self, peer: &str, id: &str) -> Option<Pseudonym> {
         self.world.inspect(self.alice, |tx| {
             let record = format!("transaction/{id}").parse().unwrap();
-            Some(Relationship::named(tx, peer).unwrap().pseudonym(&record))
+            Some(Relationship::resolve(tx, peer).unwrap().pseudonym(&record))
         })
     }
 
@@ -188,7 +188,7 @@ fn a_hello_under_a_route_that_never_was_is_like_one_under_a_route_that_is_closed
     let route = |world: &World| {
         world
             .inspect(alice, |tx| {
-                Relationship::named(tx, "shop").map(|shop| shop.speaking().my_route)
+                Relationship::resolve(tx, "shop").map(|shop| shop.hello_keys().my_route)
             })
             .unwrap()
     };

@@ -7,14 +7,15 @@ use allod_crypto::XWingSecret;
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::rights::{
-        AnswerKey, Answered, Contents, Explanation, Fetch, Item, New, Outcome, Part, Place, Reply,
-        Request, RequestId, Requested, Right, Show, State, Step, Tally, Transfer,
+        AnswerKey, Answered, Contents, Explanation, Fetch, Item, Outcome, Part, PartBinding, Reply,
+        Request, RequestId, RequestState, RequestStep, Requested, Right, SendRequest, ShowRequest,
+        Tally, Transfer,
     },
     model::{codec::Coded, refusal::Refusal, value::Value},
     operations::fulfil::Fulfil,
     peer::{case::Case, log},
     step::{
-        command::{Direction, Mode, Purge},
+        command::{Direction, Mode, PurgeState},
         table::Table,
     },
     wire::extras::{Extras, Speaks},
@@ -38,7 +39,7 @@ pub fn ask(
     let id = world
         .outcome(
             person,
-            New {
+            SendRequest {
                 peer: company.to_owned(),
                 right,
                 paths,
@@ -47,12 +48,12 @@ pub fn ask(
         )
         .unwrap()
         .request
-        .shown;
+        .shown_id;
     world.settle();
     id
 }
 
-pub fn answer(id: RequestId, step: Step, keep: &[&str]) -> Fulfil {
+pub fn answer(id: RequestId, step: RequestStep, keep: &[&str]) -> Fulfil {
     let explanation = Explanation {
         ground: "bills".to_owned(),
         text: String::new(),
@@ -70,7 +71,9 @@ pub fn answer(id: RequestId, step: Step, keep: &[&str]) -> Fulfil {
 }
 
 pub fn done(world: &mut World, company: NodeId, id: RequestId) {
-    world.outcome(company, answer(id, Step::Done, &[])).unwrap();
+    world
+        .outcome(company, answer(id, RequestStep::Done, &[]))
+        .unwrap();
     world.settle();
 }
 
@@ -289,7 +292,7 @@ fn a_long_answer_arrives_after_forget_weeks_of_absence_and_an_erasure() {
     both_are_off(&mut world, [shop, alice], 366);
     for node in [alice, shop] {
         assert!(matches!(
-            world.outcome(node, Show(erase.long())),
+            world.outcome(node, ShowRequest(erase.long())),
             Err(Refusal::NoSuchCase { .. })
         ));
         assert_eq!(world.rows(node, Table::Rights), 0);
@@ -312,12 +315,14 @@ fn whoever_restores_a_backup_waits_three_days_for_values_and_for_an_erasure() {
         restore(&mut world, alice, before);
         let later = ask(&mut world, alice, "shop", Right::Object, &[]);
         assert!(
-            world.outcome(shop, answer(later, Step::Done, &[])).is_err(),
+            world
+                .outcome(shop, answer(later, RequestStep::Done, &[]))
+                .is_err(),
             "it has not been taken yet"
         );
         assert!(show(&mut world, shop, erase).in_doubt);
         assert!(matches!(
-            world.outcome(shop, answer(erase, Step::Done, &[])),
+            world.outcome(shop, answer(erase, RequestStep::Done, &[])),
             Err(Refusal::AskerInDoubt { .. })
         ));
 
@@ -353,7 +358,7 @@ fn a_restored_company_still_delivers_and_finds_an_undone_erasure_in_its_queue() 
         };
         done(&mut world, shop, erase);
         restore(&mut world, shop, before);
-        assert_eq!(show(&mut world, shop, erase).state, State::Waiting);
+        assert_eq!(show(&mut world, shop, erase).state, RequestState::Waiting);
         done(&mut world, shop, erase);
         assert_eq!(world.rows(shop, Table::RecordPacks), 0);
     }
@@ -370,11 +375,11 @@ fn an_erasure_says_what_went_what_stays_why_and_until_when() {
     world.grant(shop, alice, ["profile/a/risk"]);
     let id = ask(&mut world, alice, "shop", Right::Erase, &[]);
     assert!(matches!(
-        world.outcome(shop, answer(id, Step::Partly, &["ordre"])),
+        world.outcome(shop, answer(id, RequestStep::Partly, &["ordre"])),
         Err(Refusal::NothingToKeep { .. })
     ));
     assert!(matches!(
-        world.outcome(shop, answer(id, Step::Done, &["order"])),
+        world.outcome(shop, answer(id, RequestStep::Done, &["order"])),
         Err(Refusal::KeepsOnlyPartly { .. })
     ));
     let until = Some(world.wall(shop).after(Duration::from_secs(86_400)));
@@ -383,7 +388,7 @@ fn an_erasure_says_what_went_what_stays_why_and_until_when() {
             shop,
             Fulfil {
                 until,
-                ..answer(id, Step::Partly, &["order/*/total"])
+                ..answer(id, RequestStep::Partly, &["order/*/total"])
             },
         )
         .unwrap();
@@ -417,7 +422,7 @@ fn an_erasure_says_what_went_what_stays_why_and_until_when() {
     assert_eq!(left, [false, false, true, true]);
     assert_eq!(
         world.grants(alice, Direction::Given)[0].purge,
-        Purge::Confirmed
+        PurgeState::Confirmed
     );
     assert_eq!(
         world.peek(alice, shop, "profile/a/risk"),
@@ -426,7 +431,9 @@ fn an_erasure_says_what_went_what_stays_why_and_until_when() {
     );
 
     let id = ask(&mut world, alice, "shop", Right::Erase, &[]);
-    world.outcome(shop, answer(id, Step::Partly, &[])).unwrap();
+    world
+        .outcome(shop, answer(id, RequestStep::Partly, &[]))
+        .unwrap();
     assert!(
         stored(&world, shop, "order/7/total").is_some(),
         "a partial answer that names nothing erases nothing"
@@ -526,7 +533,8 @@ fn a_company_writes_only_the_parts_that_were_asked_for_and_sealed_to_the_request
     let mut evil = Evil::takes_over(&mut world, shop, alice);
 
     evil.changes(&mut world, |tx, peer| {
-        let asked = (1..9).filter_map(|at| log::kept(tx, peer, peer.their_log, at).unwrap());
+        let asked =
+            (1..9).filter_map(|at| log::load_body(tx, peer, peer.their_first_log, at).unwrap());
         let key: AnswerKey = asked
             .filter_map(|wire| {
                 Body::decode_with_extras(wire.kind, &wire.bytes)
@@ -542,7 +550,7 @@ fn a_company_writes_only_the_parts_that_were_asked_for_and_sealed_to_the_request
             contents
                 .seal(
                     &key,
-                    Place {
+                    PartBinding {
                         tag: &peer.tag,
                         request: access,
                         part: 0,
@@ -561,16 +569,16 @@ fn a_company_writes_only_the_parts_that_were_asked_for_and_sealed_to_the_request
             log::append(tx, peer, &part, Some(&right)).unwrap();
             let body = Answered {
                 request,
-                step: Step::Done,
+                step: RequestStep::Done,
                 at: tx.wall(),
                 explanation: Explanation::default(),
             };
 
-            log::append_with(
+            log::append_with_extras(
                 tx,
                 peer,
                 &body,
-                &Extras::of(Some(&Outcome {
+                &Extras::from_option(Some(&Outcome {
                     parts: 1,
                     ..Outcome::default()
                 })),
@@ -617,7 +625,7 @@ fn fetching_again_fills_no_disk_and_a_request_without_a_key_gets_no_values() {
 
     evil.tells(&mut world, &Body::RightRequested(keyless.clone()), None);
     assert!(matches!(
-        world.outcome(shop, answer(keyless.request, Step::Done, &[])),
+        world.outcome(shop, answer(keyless.request, RequestStep::Done, &[])),
         Err(Refusal::TakesNoAnswer { .. })
     ));
 }
@@ -631,7 +639,7 @@ fn every_right_is_answered_and_a_request_is_withdrawn_from_a_company_that_no_lon
     let queue = world
         .outcome(
             shop,
-            allod_protocol::exchanges::rights::List {
+            allod_protocol::exchanges::rights::ListRequests {
                 ours: Some(false),
                 page: allod_sim::story::all(),
             },
@@ -645,7 +653,7 @@ fn every_right_is_answered_and_a_request_is_withdrawn_from_a_company_that_no_lon
 
     for id in ids {
         done(&mut world, shop, id);
-        assert_eq!(show(&mut world, alice, id).state, State::Answered);
+        assert_eq!(show(&mut world, alice, id).state, RequestState::Answered);
     }
 
     let id = ask(&mut world, alice, "shop", Right::Access, &[]);
@@ -655,9 +663,9 @@ fn every_right_is_answered_and_a_request_is_withdrawn_from_a_company_that_no_lon
         None,
     );
     world
-        .outcome(alice, answer(id, Step::Withdrawn, &[]).reply)
+        .outcome(alice, answer(id, RequestStep::Withdrawn, &[]).reply)
         .unwrap();
-    assert!(world.inspect(alice, |tx| Request::all_open(tx).unwrap().is_empty()));
+    assert!(world.inspect(alice, |tx| Request::load_all_open(tx).unwrap().is_empty()));
 }
 
 #[test]
@@ -704,7 +712,7 @@ fn a_correction_changes_only_what_its_request_names() {
     );
 
     world
-        .outcome(shop, answer(request, Step::Done, &[]))
+        .outcome(shop, answer(request, RequestStep::Done, &[]))
         .unwrap();
     assert_eq!(
         paths.map(|path| world.own(shop, path)),

@@ -6,10 +6,10 @@ use allod_protocol::{
     model::{limits::KEPT_AHEAD_MAX, refusal::Code},
     peer::{capabilities::Capabilities, relationship::Relationship},
     step::{
-        command::{self, Delivery, Mode, PeerState, Purge},
+        command::{self, Delivery, Mode, PeerState, PurgeState},
         table::Key,
     },
-    wire::kept::Kept,
+    wire::kept::KeptMessage,
 };
 use allod_sim::{
     World,
@@ -89,7 +89,7 @@ fn changes_and_a_revocation_arrive_and_the_purge_is_confirmed() {
     assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
     turns(&mut world, &[ana]);
     let view = world.grant_of(ana, &grant);
-    assert_eq!((view.purge, view.uses), (Purge::Confirmed, 1));
+    assert_eq!((view.purge, view.uses), (PurgeState::Confirmed, 1));
 
     turns(&mut world, &[bo]);
     world.takes_shifts = false;
@@ -234,7 +234,7 @@ fn a_lost_post_and_a_lost_answer_are_repeated() {
     world.markets.temper.drops = 0;
     world.run_for(HOUR);
     turns(&mut world, &[bo, ana]);
-    assert_eq!(world.grant_of(ana, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(ana, &grant).purge, PurgeState::Confirmed);
 
     // Ana's answer is lost. She has nothing else to say, so only Bo's repetition makes her answer
     // again.
@@ -455,17 +455,17 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
     let (mut world, ana, bo) = apart(14);
     world.stop(ana);
     let id = world.relationship_with(ana, bo).unwrap();
-    let mut older = world.inspect(ana, |tx| Capabilities::of(tx, id).unwrap());
+    let mut older = world.inspect(ana, |tx| Capabilities::load_or_default(tx, id).unwrap());
     older
         .theirs
         .kinds
-        .retain(|spoken| spoken.kind != Kept::KIND);
+        .retain(|spoken| spoken.kind != KeptMessage::KIND);
     let node = &world.nodes[ana.0];
     let now = world.nodes[ana.0].now(world.now_us);
     let vault = node.vault();
     let mut rng = node.rng.clone();
     let mut tx = allod_protocol::step::tx::Tx::new(&node.disk, &vault, &mut rng, now);
-    tx.put(&Key::vocabulary(id), &older);
+    tx.put(&Key::capabilities(id), &older);
     let (writes, _) = tx.finish();
     world.nodes[ana.0].disk.commit(&writes).unwrap();
     turns(&mut world, &[ana]);
@@ -478,8 +478,11 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
 #[test]
 fn keys_are_changed_by_posts_too_so_that_an_old_copy_opens_no_later_one() {
     let (mut world, ana, bo, _) = lending(48_801);
-    let generation =
-        |world: &World| world.inspect(bo, |tx| Relationship::named(tx, "ana").unwrap().speaks);
+    let generation = |world: &World| {
+        world.inspect(bo, |tx| {
+            Relationship::resolve(tx, "ana").unwrap().hello_generation
+        })
+    };
     let before = generation(&world);
     world.stop(ana);
     world.run_for(31 * 24 * HOUR);
@@ -506,7 +509,7 @@ fn a_revocation_behind_much_other_news_passes_a_full_market() {
         "the large post was refused"
     );
     turns(&mut world, &[ana]);
-    assert_eq!(world.grant_of(ana, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(ana, &grant).purge, PurgeState::Confirmed);
 
     // The log follows once there is room, and the old recall does not end a new loan of the same
     // field.

@@ -5,9 +5,11 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{purpose::Purpose, refusal::Refusal},
-    operations::{dealings::DealingsWith, view},
-    sharing::ask_everybody::{ASKED_AT_ONCE, Begin, Count, Last, Recipients, Round, Stage},
-    step::command::{AskState, Asking, Mode},
+    operations::{peer_overview::ReadPeerOverview, view},
+    sharing::ask_everybody::{
+        ASKED_AT_ONCE, BeginRound, CountPage, LastRound, Round, Stage, Tally,
+    },
+    step::command::{AskState, Mode, PairingAsk},
 };
 use allod_sim::{World, network::NodeId};
 
@@ -15,9 +17,9 @@ const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
 const A_WHILE: Duration = Duration::from_secs(900);
 
-fn question(purpose: &str) -> Asking {
-    Asking {
-        lasts: None,
+fn question(purpose: &str) -> PairingAsk {
+    PairingAsk {
+        duration: None,
         required: vec![CITY.parse().unwrap()],
         optional: vec![PHONE.parse().unwrap()],
         purpose: Purpose::parse(purpose).unwrap(),
@@ -40,7 +42,7 @@ fn shop_with(seed: u64, customers: usize) -> (World, NodeId, Vec<NodeId>) {
 }
 
 fn last(world: &mut World, shop: NodeId) -> Round {
-    world.done(shop, Last).expect("a round")
+    world.done(shop, LastRound).expect("a round")
 }
 
 fn open_asks(world: &mut World, person: NodeId) -> usize {
@@ -70,12 +72,12 @@ fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_befor
     }
     world.forget(left, shop);
     world.settle();
-    let count = |purpose| Count {
+    let count = |purpose| CountPage {
         question: question(purpose),
-        tally: Recipients::default(),
+        tally: Tally::default(),
         after: None,
     };
-    let expected = Recipients {
+    let expected = Tally {
         asked: 2,
         lending: 1,
         waiting: 1,
@@ -88,20 +90,20 @@ fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_befor
         "a loan for one purpose is none for another"
     );
     assert_eq!(
-        world.outcome(silent, Begin(question("delivery"))),
+        world.outcome(silent, BeginRound(question("delivery"))),
         Err(Refusal::OnlyCompanies {})
     );
     assert_eq!(world.asks(shop).len(), 3, "counting asks nobody");
 
     for tally in [
         expected,
-        Recipients {
+        Tally {
             asked: 0,
             waiting: 3,
             ..expected
         },
     ] {
-        world.done(shop, Begin(question("delivery")));
+        world.done(shop, BeginRound(question("delivery")));
         world.run_for(A_WHILE);
         let round = last(&mut world, shop);
         assert_eq!((round.stage, round.tally), (Stage::Done, tally));
@@ -113,7 +115,7 @@ fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_befor
     let name = world.name(took_back).to_owned();
     let states = Vec::from_iter(
         world
-            .done(shop, DealingsWith(name))
+            .done(shop, ReadPeerOverview(name))
             .asks
             .iter()
             .map(|ask| ask.state),
@@ -128,8 +130,8 @@ fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_befor
 #[test]
 fn a_round_goes_on_after_a_crash_and_asks_nobody_twice() {
     let (mut world, shop, people) = shop_with(3_102, ASKED_AT_ONCE + 2);
-    world.give(shop, Begin(question("delivery")));
-    let second = world.outcome(shop, Begin(question("marketing")));
+    world.give(shop, BeginRound(question("delivery")));
+    let second = world.outcome(shop, BeginRound(question("marketing")));
     assert!(
         matches!(second, Err(Refusal::StillAskingEverybody { .. })),
         "{second:?}"
@@ -157,7 +159,7 @@ fn a_round_goes_on_after_a_crash_and_asks_nobody_twice() {
 #[test]
 fn a_full_disk_stops_a_round_and_the_round_says_so() {
     let (mut world, shop, _) = shop_with(3_103, 1);
-    world.give(shop, Begin(question("delivery")));
+    world.give(shop, BeginRound(question("delivery")));
     world.fill_disk(shop);
     world.run_for(A_WHILE);
     let round = last(&mut world, shop);
@@ -166,7 +168,7 @@ fn a_full_disk_stops_a_round_and_the_round_says_so() {
     let sent = world
         .done(
             shop,
-            view::Asks {
+            view::ListAsks {
                 direction: None,
                 only_open: false,
                 page: allod_sim::story::all(),

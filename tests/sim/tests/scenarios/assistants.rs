@@ -14,11 +14,12 @@ use allod_protocol::{
         value::{Scalar, Value},
     },
     operations::{restore, view},
-    record::answers::Fix,
+    record::answers::FixAnswers,
     sharing::agent::{AgentId, PERSON},
     step::{
         command::{
-            self, Command, Input, Lending, Mode, NodeKind, Outcome, Page, Purge, SetItem, Ticket,
+            self, Command, Input, Lending, Mode, NodeKind, Outcome, Page, PurgeState, SetItem,
+            Ticket,
         },
         effect::Effect,
         event::Event,
@@ -65,8 +66,8 @@ impl Home {
 
         let city = SetItem {
             path: CITY.parse().unwrap(),
-            explicit: None,
-            schema: None,
+            explicit_type: None,
+            schema_type: None,
             input: Input::Typed(Value::text("Lyon")),
         };
         home.does(command::Set {
@@ -113,7 +114,7 @@ impl Home {
         let reply = self
             .handle(Event::Command {
                 ticket: Ticket(1),
-                command: command.erase(),
+                command: command.into_any(),
             })
             .or(self.wait(Duration::ZERO));
         reply
@@ -130,7 +131,7 @@ impl Home {
     }
 
     fn max<C: Command>(&mut self, command: C) -> Result<C::Output, &'static str> {
-        self.does(command::AsAgent(AgentId::of("Max"), command))
+        self.does(command::AsAgent(AgentId::from_name("Max"), command))
     }
 
     fn for_a_day(&self, peer: &str, selector: &str) -> Lending {
@@ -225,7 +226,7 @@ fn an_assistant_gets_no_copy_no_column_no_more_than_a_day_and_nothing_unasked() 
 fn on_a_full_disk_an_assistant_can_be_removed_and_none_can_be_added() {
     let mut home = Home::with_max();
     home.lend(CITY, None, None).unwrap();
-    home.handle(Event::Full { is_full: true });
+    home.handle(Event::DiskFull { is_full: true });
     assert!(home.reads());
     home.does(command::Forget { peer: "Max".into() }).unwrap();
     assert_eq!(home.add().unwrap_err(), "disk-full");
@@ -243,7 +244,7 @@ fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assi
         |home| home.restart(|home, vault| vault.set_passphrase(Protection::None, &mut home.rng)),
         |home| {
             home.restart(|home, vault| {
-                let (writes, _) = restore::begin(
+                let (writes, _) = restore::prepare_page(
                     &home.store,
                     vault,
                     NodeKind::Person,
@@ -265,14 +266,14 @@ fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assi
             assert_eq!(home.store.scan(&[table.byte()], None, 1).unwrap(), []);
         }
 
-        let Ok(grants) = home.does(view::Grants {
+        let Ok(grants) = home.does(view::ListGrants {
             direction: None,
             peer: Some("Max".into()),
             page: Page::ALL,
         }) else {
             panic!()
         };
-        assert_eq!(grants.items[0].purge, Purge::Confirmed);
+        assert_eq!(grants.items[0].purge, PurgeState::Confirmed);
         home.add().unwrap();
         assert!(!home.reads());
     }
@@ -288,7 +289,7 @@ fn an_assistant_keeps_reading_the_answer_of_the_month_that_it_was_lent() {
             month,
             ends: Timestamp::NEVER,
         };
-        Fix(MonthlyAnswers {
+        FixAnswers(MonthlyAnswers {
             month,
             values: vec![(answer, Scalar::Integer(band))],
         })

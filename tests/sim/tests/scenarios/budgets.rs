@@ -57,7 +57,7 @@ fn lent(seed: u64) -> (World, NodeId, NodeId, String) {
 
 fn spend_all(world: &mut World, node: NodeId, peer: &str) {
     edit(world, node, |tx| {
-        let peer = Relationship::named(tx, peer).unwrap();
+        let peer = Relationship::resolve(tx, peer).unwrap();
         tx.put(&Key::budgets(peer.id), &Spent([2 * PEER_BUDGET_BYTES; 6]));
     });
     world.run_for(Duration::from_secs(400));
@@ -166,8 +166,8 @@ fn requests_and_spare_keys_beyond_their_budgets_are_not_stored() {
 fn a_customers_log_grows_no_further_than_its_limit() {
     let (mut world, alice, shop, _) = lent(48_005);
     edit(&mut world, shop, |tx| {
-        let peer = Relationship::named(tx, "alice").unwrap();
-        let mut theirs = log::theirs(tx, &peer).unwrap();
+        let peer = Relationship::resolve(tx, "alice").unwrap();
+        let mut theirs = log::load_peer(tx, &peer).unwrap();
         assert!(theirs.size_bytes > 0, "entries are counted");
         theirs.size_bytes += 256 << 20;
         tx.put(&Key::their_log(peer.id), &theirs);
@@ -197,8 +197,8 @@ fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_l
         world.settle();
         let backup = restoring::backup(&world, shop);
         let their_log = |tx: &Tx<'_>| {
-            let peer = Relationship::named(tx, "shop").unwrap();
-            (peer.id, log::theirs(tx, &peer).unwrap())
+            let peer = Relationship::resolve(tx, "shop").unwrap();
+            (peer.id, log::load_peer(tx, &peer).unwrap())
         };
         edit(&mut world, alice, |tx| {
             let (id, mut theirs) = their_log(tx);
@@ -218,7 +218,7 @@ fn a_phone_takes_less_of_a_peer_than_a_computer_and_a_claimed_restore_gives_it_l
         world.put_back(shop, backup);
         world.run_for(Duration::from_secs(4_000));
         let (_, theirs) = world.inspect(alice, their_log);
-        assert!(theirs.log != former && theirs.next > 1);
+        assert!(theirs.log != former && theirs.next_sequence > 1);
         assert_eq!(theirs.size_bytes > PHONE_LOG_BYTES / 2, is_phone);
     }
 }

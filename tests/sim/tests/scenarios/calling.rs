@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{codec::Coded, id::Link, refusal::Code},
-    step::command::{self, Mode, PairingStage, Purge, WordsAre},
+    step::command::{self, Mode, PairingStage, PurgeState, WordsComparison},
     wire::session::SessionRequest,
 };
 use allod_sim::{World, network::NodeId, story::Terms};
@@ -77,7 +77,7 @@ fn a_relationship_that_the_other_side_lost_does_not_cut_a_pairing_under_way() {
         shop,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::Different,
+            words: WordsComparison::Different,
         },
     );
     let ended = world.pairing(alice, invited, PairingStage::Comparing);
@@ -103,7 +103,7 @@ fn words_that_differ_are_told_before_the_line_is_given_up() {
             sure,
             command::Confirm {
                 id: sures,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
         world.settle();
@@ -113,7 +113,7 @@ fn words_that_differ_are_told_before_the_line_is_given_up() {
             unsure,
             command::Confirm {
                 id: unsures,
-                words: WordsAre::Different,
+                words: WordsComparison::Different,
             },
         );
         let ended = world.pairing(sure, sures, PairingStage::Waiting);
@@ -140,7 +140,7 @@ fn who_was_forgotten_sees_no_more_of_a_persons_node() {
         };
         world.forget(one, other);
         world.settle();
-        assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+        assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
         assert_eq!(line(&world, alice, shop), None);
 
         world.wiretap = Some(Vec::new());
@@ -164,7 +164,7 @@ fn who_was_away_when_it_was_forgotten_is_called_until_it_knows() {
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
     assert_eq!(line(&world, alice, shop), None);
 }
 

@@ -6,22 +6,23 @@ use std::time::Duration;
 use allod_crypto::Invitation;
 use allod_protocol::{
     exchanges::{
-        offers::{self, Posted, Target},
-        wishes::{self, Blocked, BoxState, DealState, Failure, Report, WishState},
+        offers::{self, RecordPostResult, Target},
+        wishes::{self, BlockedDomains, BoxState, DealFailure, DealState, MarketReport, WishState},
     },
     model::{
-        market::{Area, Category, IntentId},
+        market::{Area, Category, WishId},
         refusal::Refusal,
     },
     peer::{
-        domain::Ours,
-        markets::{Market, Markets},
+        domain::ManageDomain,
+        markets::{ManageMarkets, Market},
         relationship::Relationship,
     },
-    sharing::terms::sets::Sets,
+    sharing::terms::sets::SetsTask,
     step::{
         command::{
-            self, ChoiceIs, ChooseOffer, Direction, NodeKind, PeerState, Picked, TakeChoice,
+            self, ChoiceStatus, ChooseOffer, ChosenOffer, Direction, NodeKind, PeerState,
+            TakeChoice,
         },
         table::Table,
     },
@@ -40,7 +41,7 @@ fn sell_at(world: &mut World, shop: NodeId, market: &str) {
     let areas = Area::parse("FR").into_iter().collect();
     world.done(
         shop,
-        Markets::Add(Market {
+        ManageMarkets::Add(Market {
             url: url(market),
             proxy: None,
             sells: vec![Category::Energy],
@@ -50,19 +51,19 @@ fn sell_at(world: &mut World, shop: NodeId, market: &str) {
 }
 
 fn seller(world: &mut World, name: &str) -> NodeId {
-    let shop = world.node(name, NodeKind::Vendor, Reach::Private);
-    world.done(shop, Ours::Prove(format!("{name}.example")));
-    world.done(shop, Sets::Accept(vec!["SD-BASE-DP".to_owned()]));
+    let shop = world.node(name, NodeKind::Company, Reach::Private);
+    world.done(shop, ManageDomain::Prove(format!("{name}.example")));
+    world.done(shop, SetsTask::Accept(vec!["SD-BASE-DP".to_owned()]));
     sell_at(world, shop, "two");
     shop
 }
 
 /// A person with a published wish, and that wish as a board shows it.
-fn buyer(world: &mut World, name: &str) -> (NodeId, IntentId, Wish) {
+fn buyer(world: &mut World, name: &str) -> (NodeId, WishId, Wish) {
     let person = world.person_at_home(name, &["one", "suppliers"]);
     world.set(person, NAME, "Anastasia");
     let wish = world.done(person, trade::wish(Some("SD-BASE-DP"))).id;
-    let publish = wishes::Publish {
+    let publish = wishes::PublishWish {
         wish: wish.long(),
         tells: Vec::new(),
         says: String::new(),
@@ -70,12 +71,12 @@ fn buyer(world: &mut World, name: &str) -> (NodeId, IntentId, Wish) {
     };
     assert_eq!(world.done(person, publish).state, WishState::Queued);
 
-    let [own] = &world.done(person, wishes::Errands).0[..] else {
+    let [own] = &world.done(person, wishes::ListMarketWork).0[..] else {
         panic!("one market has it")
     };
 
-    world.done(person, Report::Posted(wish, url("one")));
-    let Ok(Post::Wish(posted)) = Post::read(&own.post) else {
+    world.done(person, MarketReport::Posted(wish, url("one")));
+    let Ok(Post::Wish(posted)) = Post::decode(&own.post) else {
         panic!("a wish")
     };
     assert_eq!(
@@ -87,10 +88,10 @@ fn buyer(world: &mut World, name: &str) -> (NodeId, IntentId, Wish) {
 
 /// What a seller has to post, which the markets then store.
 fn posts(world: &mut World, shop: NodeId) -> Vec<(Target, Vec<u8>)> {
-    let (postings, _) = world.done(shop, offers::Postings(None));
+    let (postings, _) = world.done(shop, offers::ListPostings(None));
     postings
         .iter()
-        .for_each(|posting| world.done(shop, Posted::Stored(posting.clone())));
+        .for_each(|posting| world.done(shop, RecordPostResult::Stored(posting.clone())));
     postings
         .into_iter()
         .map(|posting| (posting.to, posting.post))
@@ -111,17 +112,17 @@ fn quote(world: &mut World, shop: NodeId, wish: &Wish) -> Vec<u8> {
 }
 
 fn standing(world: &mut World, shop: NodeId) -> Box<SignedOffer> {
-    world.done(shop, offers::Publish(offer(world, shop, "Flat")));
-    let Ok(Post::Offer(signed)) = Post::read(&posts(world, shop)[0].1) else {
+    world.done(shop, offers::PublishOffer(offer(world, shop, "Flat")));
+    let Ok(Post::Offer(signed)) = Post::decode(&posts(world, shop)[0].1) else {
         panic!("an offer")
     };
     signed
 }
 
-fn take(world: &mut World, person: NodeId, wish: IntentId, posts: &[Vec<u8>]) -> usize {
+fn take(world: &mut World, person: NodeId, wish: WishId, posts: &[Vec<u8>]) -> usize {
     world.done(
         person,
-        wishes::TakeQuotes {
+        wishes::StoreQuotes {
             wish,
             market: url("one"),
             posts: posts.to_vec(),
@@ -132,31 +133,26 @@ fn take(world: &mut World, person: NodeId, wish: IntentId, posts: &[Vec<u8>]) ->
 
 /// Her newest choice, which the seller's market then stores.
 fn choice_post(world: &mut World, person: NodeId) -> Option<Vec<u8>> {
-    let one = world.done(person, wishes::Errands).1.pop()?;
+    let one = world.done(person, wishes::ListMarketWork).1.pop()?;
     world.done(
         person,
-        Report::ChoicePosted(one.wish, one.market.url, Post::id(&one.post)),
+        MarketReport::ChoicePosted(one.wish, one.market.url, Post::id(&one.post)),
     );
     Some(one.post)
 }
 
-fn choosing(wish: IntentId, signed: &SignedOffer) -> ChooseOffer {
+fn choosing(wish: WishId, signed: &SignedOffer) -> ChooseOffer {
     ChooseOffer {
-        offer: Picked::Board(Box::new(signed.clone())),
+        offer: ChosenOffer::Board(Box::new(signed.clone())),
         ..choice(wish, signed.id())
     }
 }
 
-fn choose_standing(
-    world: &mut World,
-    person: NodeId,
-    wish: IntentId,
-    signed: &SignedOffer,
-) -> bool {
+fn choose_standing(world: &mut World, person: NodeId, wish: WishId, signed: &SignedOffer) -> bool {
     world.done(person, choosing(wish, signed))
 }
 
-fn deliver(world: &mut World, shop: NodeId, post: &[u8]) -> ChoiceIs {
+fn deliver(world: &mut World, shop: NodeId, post: &[u8]) -> ChoiceStatus {
     world.done(
         shop,
         TakeChoice {
@@ -179,7 +175,7 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
     let [volt, watt] = ["volt", "watt"].map(|name| seller(&mut world, name));
     world.pair(volt, ana);
     world.run_for(MINUTE);
-    let before = world.peer(volt, ana).theirs_seq;
+    let before = world.peer(volt, ana).their_sequence;
     let quotes = [volt, watt].map(|shop| quote(&mut world, shop, &posted));
     assert_eq!(
         (
@@ -198,12 +194,12 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
     let post = choice_post(&mut world, ana).unwrap();
     world.crash(ana);
     world.start(ana);
-    assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
-    assert_ne!(deliver(&mut world, watt, &post), ChoiceIs::Waiting);
+    assert_eq!(deliver(&mut world, volt, &post), ChoiceStatus::Refused);
+    assert_ne!(deliver(&mut world, watt, &post), ChoiceStatus::Waiting);
     assert_eq!(world.text(watt, ana, NAME), "Anastasia");
     assert!(matches!(deal(&mut world, ana, wish), DealState::Lent(_)));
     assert_eq!(
-        world.done(watt, offers::QuotesFor(vec![posted.id()]))[0][0]
+        world.done(watt, offers::ListQuotesFor(vec![posted.id()]))[0][0]
             .chosen_by
             .len(),
         1
@@ -228,15 +224,15 @@ fn a_chosen_stranger_connects_unattended_and_a_loser_learns_nothing() {
         Relationship::load(tx, theirs.id).unwrap().addresses()
     });
     assert_eq!(addresses, [""; 0], "her private address is never dialled");
-    assert_eq!(world.peer(volt, ana).theirs_seq, before);
+    assert_eq!(world.peer(volt, ana).their_sequence, before);
     assert!(!has_seen(&world, volt, "Anastasia") && !has_seen(&world, watt, trade::OWN_TEXT));
 
     world.crash(ana);
     world.start(ana);
-    let (boxes, choices) = world.done(ana, wishes::Errands);
+    let (boxes, choices) = world.done(ana, wishes::ListMarketWork);
     assert_eq!((boxes[0].state, choices.len()), (BoxState::ToClose, 0));
-    world.done(ana, Report::Closed(wish, url("one")));
-    assert!(world.done(ana, wishes::Errands).0.is_empty());
+    world.done(ana, MarketReport::Closed(wish, url("one")));
+    assert!(world.done(ana, wishes::ListMarketWork).0.is_empty());
 }
 
 #[test]
@@ -253,7 +249,7 @@ fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
         take(&mut world, ana, wish, &[flipped, anothers, vec![1, 0, 9]]),
         0
     );
-    world.done(ana, Blocked::Add("watt.example".to_owned()));
+    world.done(ana, BlockedDomains::Add("watt.example".to_owned()));
     assert_eq!(take(&mut world, ana, wish, &[blocked]), 0);
 
     let copy = super::restoring::backup(&world, volt);
@@ -270,11 +266,13 @@ fn a_wish_keeps_only_genuine_quotes_for_itself_and_three_of_a_domain() {
     quotes.push(quote(&mut world, volt, &posted));
     assert_eq!(take(&mut world, ana, wish, &quotes), 3);
     assert_eq!(
-        world.done(ana, wishes::Errands).0[0].cursor.as_deref(),
+        world.done(ana, wishes::ListMarketWork).0[0]
+            .cursor
+            .as_deref(),
         Some("7")
     );
-    world.done(ana, Report::Lost(wish, url("one")));
-    let again = world.done(ana, wishes::Errands).0.remove(0);
+    world.done(ana, MarketReport::Lost(wish, url("one")));
+    let again = world.done(ana, wishes::ListMarketWork).0.remove(0);
     assert_eq!(
         (again.state, again.cursor, again.post),
         (BoxState::ToPost, None, Post::Wish(posted).encode())
@@ -291,17 +289,20 @@ fn a_scanner_without_the_offers_domain_key_never_gets_her_profile() {
     choose_standing(&mut world, ana, wish, &signed);
 
     // It can open the choice, and has no domain at first, then the same one with another key.
-    for change in [Ours::Remove, Ours::Prove("volt.example".to_owned())] {
+    for change in [
+        ManageDomain::Remove,
+        ManageDomain::Prove("volt.example".to_owned()),
+    ] {
         world.done(volt, change);
         let post = choice_post(&mut world, ana).expect("a used invitation is replaced");
-        assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
+        assert_eq!(deliver(&mut world, volt, &post), ChoiceStatus::Refused);
         world.run_for(3 * MINUTE);
         assert!(!has_seen(&world, volt, "anastasia") && world.rows(ana, Table::Relationships) == 0);
     }
 
     world.put_back(volt, genuine);
     let post = choice_post(&mut world, ana).unwrap();
-    assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Connected);
+    assert_eq!(deliver(&mut world, volt, &post), ChoiceStatus::Connected);
     assert_eq!(world.text(volt, ana, NAME), "Anastasia");
 }
 
@@ -317,19 +318,19 @@ fn a_choice_is_renewed_hourly_waits_for_a_sleeper_and_reuses_a_relationship() {
     assert_eq!(choice_post(&mut world, ana), None);
     world.run_for(2 * MINUTE);
     let second = choice_post(&mut world, ana).unwrap();
-    assert_eq!(deliver(&mut world, volt, &first), ChoiceIs::Refused);
+    assert_eq!(deliver(&mut world, volt, &first), ChoiceStatus::Refused);
     world.stop(ana);
-    assert_eq!(deliver(&mut world, volt, &second), ChoiceIs::Waiting);
+    assert_eq!(deliver(&mut world, volt, &second), ChoiceStatus::Waiting);
     world.run_for(MINUTE);
     world.start(ana);
-    assert_eq!(deliver(&mut world, volt, &second), ChoiceIs::Connected);
+    assert_eq!(deliver(&mut world, volt, &second), ChoiceStatus::Connected);
     world.crash(volt);
     world.start(volt);
     // She closes the box once she has noticed that the link through it is down.
     world.run_for(MINUTE);
     assert_eq!(
         deliver(&mut world, volt, &second),
-        ChoiceIs::Waiting,
+        ChoiceStatus::Waiting,
         "her box is closed, so nobody answers"
     );
 
@@ -358,11 +359,11 @@ fn a_cancelled_choice_and_a_withdrawn_offer_connect_nobody() {
     let (ana, wish, _) = buyer(&mut world, "ana");
     choose_standing(&mut world, ana, wish, &signed);
     let post = choice_post(&mut world, ana).unwrap();
-    world.done(ana, wishes::Close(wish.long()));
+    world.done(ana, wishes::CloseWish(wish.long()));
     deliver(&mut world, volt, &post);
     assert_eq!(
         deal(&mut world, ana, wish),
-        DealState::Failed(Failure::Cancelled)
+        DealState::Failed(DealFailure::Cancelled)
     );
 
     let (bob, wish, _) = buyer(&mut world, "bob");
@@ -373,10 +374,10 @@ fn a_cancelled_choice_and_a_withdrawn_offer_connect_nobody() {
         Err(Refusal::NoSuchOffer { .. })
     ));
     choose_standing(&mut world, bob, wish, &signed);
-    let own = world.done(volt, offers::Standing)[0].id;
-    world.done(volt, offers::Withdraw(own.long()));
+    let own = world.done(volt, offers::ListStandingOffers)[0].id;
+    world.done(volt, offers::WithdrawOffer(own.long()));
     let post = choice_post(&mut world, bob).unwrap();
-    assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
+    assert_eq!(deliver(&mut world, volt, &post), ChoiceStatus::Refused);
     assert!(
         [ana, bob, volt]
             .iter()
@@ -397,11 +398,11 @@ fn a_seller_that_drops_its_proof_after_the_pairing_is_not_invited_again() {
         assert!(world.step());
     }
 
-    world.done(volt, Ours::Remove);
+    world.done(volt, ManageDomain::Remove);
     world.run_for(120 * MINUTE);
     assert_eq!(
         deal(&mut world, ana, wish),
-        DealState::Failed(Failure::Unproven)
+        DealState::Failed(DealFailure::Unproven)
     );
     assert!(
         choice_post(&mut world, ana).is_none() && world.grants(ana, Direction::Given).is_empty()
@@ -417,36 +418,36 @@ fn a_choice_ends_after_three_days_on_her_word_or_on_a_block_and_leaves_the_wish_
     take(&mut world, ana, wish, &quotes);
     world.done(
         volt,
-        offers::Publish(trade::offer(
+        offers::PublishOffer(trade::offer(
             "Bait",
             &[NAME],
             world.wall(volt).after(300 * DAY),
         )),
     );
 
-    let Ok(Post::Offer(bait)) = Post::read(&posts(&mut world, volt)[0].1) else {
+    let Ok(Post::Offer(bait)) = Post::decode(&posts(&mut world, volt)[0].1) else {
         panic!("an offer")
     };
 
     for end in ["cancel", "wait", "block"] {
         choose_standing(&mut world, ana, wish, &bait);
         match end {
-            "cancel" => drop(world.done(ana, wishes::Cancel(wish.long()))),
+            "cancel" => drop(world.done(ana, wishes::CancelChoice(wish.long()))),
             "wait" => world.run_for(3 * DAY + MINUTE),
-            _ => drop(world.done(ana, Blocked::Add("https://Volt.example/".to_owned()))),
+            _ => drop(world.done(ana, BlockedDomains::Add("https://Volt.example/".to_owned()))),
         }
 
         let why = if end == "wait" {
-            Failure::TimedOut
+            DealFailure::TimedOut
         } else {
-            Failure::Cancelled
+            DealFailure::Cancelled
         };
         assert_eq!(
             (deal(&mut world, ana, wish), choice_post(&mut world, ana)),
             (DealState::Failed(why), None)
         );
         assert_eq!(
-            world.done(ana, wishes::Show(wish.long())).state,
+            world.done(ana, wishes::ShowWish(wish.long())).state,
             WishState::Published
         );
         assert_eq!(found(&mut world, ana, wish).len(), 1);
@@ -476,12 +477,12 @@ fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
     sell_at(&mut world, volt, "suppliers");
     let signed = standing(&mut world, volt);
     let shunning = |names: &[&str]| ChooseOffer {
-        shunned: names.iter().map(|name| url(name)).collect(),
+        avoided_markets: names.iter().map(|name| url(name)).collect(),
         ..choosing(wish, &signed)
     };
     assert_eq!(
         world
-            .done(ana, wishes::Preview(shunning(&["suppliers", "two"])))
+            .done(ana, wishes::PreviewChoice(shunning(&["suppliers", "two"])))
             .route
             .theirs
             .len(),
@@ -489,7 +490,7 @@ fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
     );
 
     world.done(ana, shunning(&["suppliers"]));
-    let [only] = &world.done(ana, wishes::Errands).1[..] else {
+    let [only] = &world.done(ana, wishes::ListMarketWork).1[..] else {
         panic!("it goes to one market")
     };
     assert_eq!(only.market.url, url("two"));
@@ -497,13 +498,16 @@ fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
     world.set_market_down("two", true);
     assert_eq!(
         deliver(&mut world, volt, &only.post),
-        ChoiceIs::Waiting,
+        ChoiceStatus::Waiting,
         "she has no box at another"
     );
 
     world.set_market_down("two", false);
     world.run_for(5 * MINUTE);
-    assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Connected);
+    assert_eq!(
+        deliver(&mut world, volt, &only.post),
+        ChoiceStatus::Connected
+    );
 }
 
 #[test]
@@ -512,7 +516,7 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
     let (ana, wish, posted) = buyer(&mut world, "ana");
     let mut quotes_of = |name: &str, domain: &str| {
         let shop = seller(&mut world, name);
-        world.done(shop, Ours::Prove(domain.to_owned()));
+        world.done(shop, ManageDomain::Prove(domain.to_owned()));
         [(); 3].map(|()| quote(&mut world, shop, &posted))
     };
     let honest = quotes_of("volt", "volt.example");
@@ -528,7 +532,7 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
         (100, 0)
     );
 
-    let elsewhere = wishes::TakeQuotes {
+    let elsewhere = wishes::StoreQuotes {
         wish,
         market: url("suppliers"),
         posts: honest.to_vec(),
@@ -536,7 +540,7 @@ fn a_lying_market_displaces_no_quote_of_another_and_blocked_ones_make_room() {
     };
     assert_eq!(world.done(ana, elsewhere), 3);
 
-    world.done(ana, Blocked::Add("volt.example".to_owned()));
+    world.done(ana, BlockedDomains::Add("volt.example".to_owned()));
     assert_eq!(
         (
             take(&mut world, ana, wish, &late),
@@ -567,19 +571,19 @@ fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
     };
     let inside = world.person_at_home("inside", &["one"]);
     let post = sealed(&mut world, inside);
-    assert_eq!(deliver(&mut world, volt, &post), ChoiceIs::Refused);
+    assert_eq!(deliver(&mut world, volt, &post), ChoiceStatus::Refused);
 
-    let flood = world.node("flood", NodeKind::Vendor, Reach::Nobody);
+    let flood = world.node("flood", NodeKind::Company, Reach::Nobody);
     world.add_market(flood, "one");
     let post = sealed(&mut world, flood);
-    assert_ne!(deliver(&mut world, volt, &post), ChoiceIs::Connected);
+    assert_ne!(deliver(&mut world, volt, &post), ChoiceStatus::Connected);
     assert_eq!(
         world.rows(volt, Table::Relationships),
         0,
         "a seller calls at no market that a stranger names"
     );
 
-    let flood = world.node("neighbour", NodeKind::Vendor, Reach::Nobody);
+    let flood = world.node("neighbour", NodeKind::Company, Reach::Nobody);
     world.add_market(flood, "two");
     for _ in 0..40 {
         let post = sealed(&mut world, flood);
@@ -601,7 +605,7 @@ fn a_standing_offer_is_signed_anew_for_other_markets_and_withdrawn_from_the_boar
     world.add_market(volt, "reach-only");
     sell_at(&mut world, volt, "three");
     let again = posts(&mut world, volt);
-    let Ok(Post::Offer(second)) = Post::read(&again[0].1) else {
+    let Ok(Post::Offer(second)) = Post::decode(&again[0].1) else {
         panic!("an offer")
     };
     assert!(
@@ -610,7 +614,7 @@ fn a_standing_offer_is_signed_anew_for_other_markets_and_withdrawn_from_the_boar
             && second.offer.issued > first.offer.issued
     );
     let names: Vec<_> = world
-        .done(volt, offers::ChoiceBoxes)
+        .done(volt, offers::ListChoiceBoxes)
         .iter()
         .map(|(_, secret)| secret.name())
         .collect();
@@ -628,12 +632,12 @@ fn a_standing_offer_is_signed_anew_for_other_markets_and_withdrawn_from_the_boar
         areas: Area::parse("BE").into_iter().collect(),
         ..offer(&world, volt, "Flat")
     };
-    world.done(volt, offers::Publish(belgium));
+    world.done(volt, offers::PublishOffer(belgium));
     let mut all = posts(&mut world, volt);
     all.retain(|(to, _)| *to == Target::Board(Category::Energy, Area::parse("FR").unwrap()));
-    let Ok(Post::Withdrawal(gone)) = Post::read(&all[0].1) else {
+    let Ok(Post::Withdrawal(gone)) = Post::decode(&all[0].1) else {
         panic!("a withdrawal")
     };
     assert_eq!((all.len(), gone.at), (2, second.offer.issued));
-    assert_eq!(world.done(volt, offers::Standing).len(), 1);
+    assert_eq!(world.done(volt, offers::ListStandingOffers).len(), 1);
 }

@@ -6,7 +6,7 @@ use allod_protocol::{
     model::refusal::Code,
     peer::capabilities::Capabilities,
     step::{
-        command::{GrantState, Purge, Unconfirmed},
+        command::{GrantState, PurgeState, UnconfirmedPurge},
         table::{Key, Table},
     },
     wire::{body::Expired, kind::EntryKind},
@@ -46,7 +46,7 @@ fn leap(world: &mut World, node: NodeId) {
 /// From here on the lender believes that the holder's program does not read `Expired`.
 fn make_older(world: &mut World, lender: NodeId, holder: NodeId) {
     let id = world.relationship_with(lender, holder).unwrap();
-    let mut row = world.inspect(lender, |tx| Capabilities::of(tx, id).unwrap());
+    let mut row = world.inspect(lender, |tx| Capabilities::load_or_default(tx, id).unwrap());
     row.theirs
         .kinds
         .retain(|spoken| spoken.kind != Expired::KIND);
@@ -54,7 +54,7 @@ fn make_older(world: &mut World, lender: NodeId, holder: NodeId) {
     let vault = node.vault();
     let now = node.now(world.now_us);
     let mut tx = allod_protocol::step::tx::Tx::new(&node.disk, &vault, &mut node.rng, now);
-    tx.put(&Key::vocabulary(id), &row);
+    tx.put(&Key::capabilities(id), &row);
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
 }
@@ -70,7 +70,7 @@ fn a_loan_that_a_leap_of_the_lenders_clock_ended_ends_at_its_holder() {
     let shown = world.grant_of(alice, &grant);
     assert_eq!(
         (shown.state, shown.ended_early, shown.purge),
-        (GrantState::Expired, true, Purge::Confirmed)
+        (GrantState::Expired, true, PurgeState::Confirmed)
     );
     assert!(
         world.grant_of(shop, &grant).ended_at <= Some(world.wall(shop)),
@@ -93,9 +93,9 @@ fn until_its_holder_is_reached_the_lender_is_told_that_it_can_read() {
         world.start(alice);
         assert_eq!(
             world.grant_of(alice, &grant).unconfirmed,
-            Some(Unconfirmed::Untold)
+            Some(UnconfirmedPurge::Untold)
         );
-        assert!(world.peer(alice, shop).untold.is_some());
+        assert!(world.peer(alice, shop).undelivered_revocations.is_some());
 
         world.start(shop);
         world.run_for(Duration::from_secs(45));
@@ -110,9 +110,9 @@ fn until_its_holder_is_reached_the_lender_is_told_that_it_can_read() {
         assert_eq!(
             (
                 world.grant_of(alice, &grant).purge,
-                world.peer(alice, shop).untold
+                world.peer(alice, shop).undelivered_revocations
             ),
-            (Purge::Confirmed, None)
+            (PurgeState::Confirmed, None)
         );
     }
 }
@@ -127,7 +127,7 @@ fn an_end_as_agreed_is_no_revocation_and_no_news() {
 
         world.stop(shop);
         world.run_for(Duration::from_secs(900));
-        assert_eq!(world.peer(alice, shop).untold, None);
+        assert_eq!(world.peer(alice, shop).undelivered_revocations, None);
 
         world.start(shop);
         world.run_for(Duration::from_secs(400));
@@ -136,7 +136,7 @@ fn an_end_as_agreed_is_no_revocation_and_no_news() {
         let shown = world.grant_of(alice, &grant);
         assert_eq!(
             (shown.state, shown.ended_early, shown.purge),
-            (GrantState::Expired, false, Purge::Confirmed)
+            (GrantState::Expired, false, PurgeState::Confirmed)
         );
     }
 }
@@ -175,7 +175,7 @@ fn a_clock_that_was_behind_at_the_last_contact_does_not_shorten_the_lease_that_i
 
     let shown = world
         .peer(alice, shop)
-        .untold
+        .undelivered_revocations
         .map(|untold| untold.readable_until);
     for until in [answered, shown, world.grant_of(alice, &grant).lease_until] {
         assert!(

@@ -9,9 +9,10 @@ use allod_protocol::{
         value::Value,
     },
     operations::view,
-    peer::about::Unusable,
+    peer::subject::FindUnusableNames,
     step::command::{
-        self, Command, FieldView, GrantState, ImportItem, Missing, Mode, NodeKind, PeerState, Purge,
+        self, Command, FieldView, GrantState, ImportItem, Mode, NodeKind, OnMissingField,
+        PeerState, PurgeState,
     },
 };
 use allod_sim::{
@@ -67,7 +68,7 @@ fn shown(world: &mut World, shop: NodeId, customer: &str, selector: &str) -> Vec
     let preview = view::Preview {
         peer: Some(customer.to_owned()),
         selectors,
-        missing: Missing::Refused,
+        missing: OnMissingField::Refuse,
     };
     world.done(shop, preview)
 }
@@ -212,7 +213,7 @@ fn a_record_about_another_is_lent_by_no_name_in_no_mode() {
         let preview = view::Preview {
             peer,
             selectors: selectors.clone(),
-            missing: Missing::Refused,
+            missing: OnMissingField::Refuse,
         };
         assert!(matches!(
             refusal(&mut world, shop, preview),
@@ -342,11 +343,11 @@ fn a_removed_record_is_told_to_those_alone_who_could_have_it() {
     }
 
     world.settle();
-    let heard = world.peer(ben, shop).theirs_seq;
+    let heard = world.peer(ben, shop).their_sequence;
     world.remove(shop, "transaction/1");
     assert_eq!(amounts(&mut world, ana, shop), [""; 0]);
     assert_eq!(
-        world.peer(ben, shop).theirs_seq,
+        world.peer(ben, shop).their_sequence,
         heard,
         "ben is told that another customer's record is gone"
     );
@@ -412,14 +413,14 @@ fn what_a_company_lent_by_a_star_before_is_suspended_once_and_goes_on_with_each_
     assert_eq!(amounts(&mut world, ana, shop), ["1", "2", "3"]);
 
     world.stop(shop);
-    world.nodes[shop.0].kind = NodeKind::Vendor;
+    world.nodes[shop.0].kind = NodeKind::Company;
     world.start(shop);
     world.run_for(Duration::from_secs(600));
     for (customer, grant) in [(ana, &to_ana), (ben, &to_ben)] {
         let grant = world.grant_of(shop, grant);
         assert_eq!(
             (grant.state, grant.purge),
-            (GrantState::Suspended, Purge::Confirmed),
+            (GrantState::Suspended, PurgeState::Confirmed),
             "dropped at once"
         );
         assert_eq!(amounts(&mut world, customer, shop), [""; 0]);
@@ -498,11 +499,11 @@ fn only_a_company_says_whom_a_record_is_about_and_only_of_those_whom_it_knows() 
         .map(str::to_owned)
         .to_vec();
     assert_eq!(
-        world.outcome(shop, Unusable(names.clone())),
+        world.outcome(shop, FindUnusableNames(names.clone())),
         Ok(vec![("Bob".to_owned(), unknown)])
     );
     assert_eq!(
-        world.outcome(ana, Unusable(names)),
+        world.outcome(ana, FindUnusableNames(names)),
         Err(Refusal::AboutUs {})
     );
 }

@@ -4,14 +4,14 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    exchanges::rules::{Add, Rule},
+    exchanges::rules::{AddRule, Rule},
     model::{
         answer::{Month, MonthlyAnswers},
         market::ComputedAnswer,
         refusal::Refusal,
         value::Scalar,
     },
-    record::answers::{Fix, List},
+    record::answers::{FixAnswers, ListFixedAnswers},
     step::command::{self, AskState, Mode, WithAnswers},
 };
 use allod_sim::{
@@ -76,7 +76,11 @@ fn a_second_company_gets_the_first_ones_value_and_no_sign_of_the_first() {
         lend(&mut world, [alice, shop], Mode::Reference, (1, 2_500)),
         Err(Refusal::AnswersOnce {})
     );
-    assert_eq!(world.done(alice, List), [], "a refused loan fixes nothing");
+    assert_eq!(
+        world.done(alice, ListFixedAnswers),
+        [],
+        "a refused loan fixes nothing"
+    );
 
     lend(&mut world, [alice, shop], Mode::Once, (1, 3_000)).unwrap();
     world.crash(alice);
@@ -97,7 +101,7 @@ fn a_second_company_gets_the_first_ones_value_and_no_sign_of_the_first() {
 
     // A clock that is set back brings back that month's value, not a third one.
     for (month, kwh, expected) in [(2, 9_000, 9_000), (1, 500, 3_000)] {
-        let fixed = world.done(alice, Fix(computed(&world, alice, month, kwh)));
+        let fixed = world.done(alice, FixAnswers(computed(&world, alice, month, kwh)));
         assert_eq!(fixed[0].1, Scalar::Integer(expected));
     }
 }
@@ -108,7 +112,7 @@ fn a_holder_that_was_restored_gets_the_month_that_it_was_lent() {
     let (alice, shop) = world.paired("alice", "shop");
     let earlier = backup(&world, shop);
     lend(&mut world, [alice, shop], Mode::Once, (1, 3_000)).unwrap();
-    world.done(alice, Fix(computed(&world, alice, 2, 9_000)));
+    world.done(alice, FixAnswers(computed(&world, alice, 2, 9_000)));
     world.put_back(shop, earlier);
     world.run_for(HOUR);
     world.resume(alice, shop);
@@ -134,7 +138,7 @@ fn an_answer_is_neither_written_nor_removed_nor_lent_before_it_is_computed() {
         "answers-not-computed"
     );
 
-    world.done(alice, Fix(computed(&world, alice, 1, 3_000)));
+    world.done(alice, FixAnswers(computed(&world, alice, 1, 3_000)));
     assert_eq!(
         world.outcome(alice, set(YEARLY, "1")).unwrap_err(),
         Refusal::AnswersAreComputed {}
@@ -148,7 +152,7 @@ fn an_answer_is_neither_written_nor_removed_nor_lent_before_it_is_computed() {
         Refusal::AnswersAreComputed {}
     );
     assert_eq!(
-        world.outcome(shop, Fix(computed(&world, shop, 1, 500))),
+        world.outcome(shop, FixAnswers(computed(&world, shop, 1, 500))),
         Err(Refusal::AnswersOfPersons {})
     );
 }
@@ -160,7 +164,7 @@ fn a_rule_lends_an_answer_again_only_within_its_month() {
     lend(&mut world, [alice, shop], Mode::Once, (1, 3_000)).unwrap();
     world.done(
         alice,
-        Add(Rule {
+        AddRule(Rule {
             lends: true,
             peer: Some("shop".to_owned()),
             ..Rule::default()
@@ -182,7 +186,7 @@ fn a_rule_lends_an_answer_again_only_within_its_month() {
 
     world.run_for(3 * HOUR);
     assert_eq!(asks(&mut world), (Mode::Once, AskState::Open));
-    world.done(alice, Fix(computed(&world, alice, 2, 9_000)));
+    world.done(alice, FixAnswers(computed(&world, alice, 2, 9_000)));
     assert_eq!(
         asks(&mut world),
         (Mode::Once, AskState::Open),
@@ -199,7 +203,7 @@ fn an_answer_gets_a_grant_of_its_own_and_the_address_beside_it_follows_changes()
     let grant = world.grant_command(alice, shop, &[YEARLY, CITY], &Terms::default());
     let both = WithAnswers(computed(&world, alice, 1, 3_000), grant);
     world.done(alice, both);
-    world.done(alice, Fix(computed(&world, alice, 2, 9_000)));
+    world.done(alice, FixAnswers(computed(&world, alice, 2, 9_000)));
     world.set(alice, CITY, "Lyon");
     world.settle();
     assert_eq!(world.text(shop, alice, CITY), "Lyon");

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Refusal,
-    step::command::{Hindrance, NodeKind},
+    step::command::{DeliveryObstacle, NodeKind},
 };
 use allod_sim::{
     World,
@@ -31,9 +31,9 @@ fn copied(seed: u64) -> (World, NodeId, NodeId, NodeId) {
     (world, alice, copy, shop)
 }
 
-fn hindrance(world: &mut World, node: NodeId, city: &str) -> Option<Hindrance> {
+fn hindrance(world: &mut World, node: NodeId, city: &str) -> Option<DeliveryObstacle> {
     let (_, told) = world.told(node, set(CITY, city)).unwrap();
-    told[0].because
+    told[0].obstacle
 }
 
 fn doubts(world: &mut World, node: NodeId, shop: NodeId) -> Vec<&'static str> {
@@ -56,11 +56,11 @@ fn once_the_two_have_different_histories_neither_says_that_the_company_has_its_c
     world.run_for(Duration::from_secs(30));
     assert_eq!(
         hindrance(&mut world, copy, "Nice"),
-        Some(Hindrance::OlderCopy)
+        Some(DeliveryObstacle::OlderCopy)
     );
     assert_eq!(
         hindrance(&mut world, alice, "Metz"),
-        Some(Hindrance::Contested)
+        Some(DeliveryObstacle::Contested)
     );
     assert_eq!(doubts(&mut world, alice, shop), ["doubt-we-are-contested"]);
 

@@ -7,15 +7,15 @@ use allod_crypto::{
     pairing::{CounterCode, Scanner},
 };
 use allod_protocol::{
-    exchanges::rules::{Add, Rule},
+    exchanges::rules::{AddRule, Rule},
     model::{codec::Coded, id::Link, refusal::Refusal},
     peer::pairing::code::RemoveCode,
     step::{
-        command::{self, AskState, CodeView, PairingStage, PeerState, WordsAre},
+        command::{self, AskState, CodeView, PairingStage, PeerState, WordsComparison},
         effect::Channel,
     },
     wire::{
-        counter::fetched,
+        counter::open_fetch_answer,
         pair::{PairAnswer, PairRequest},
     },
 };
@@ -32,7 +32,7 @@ fn counter(seed: u64) -> (World, NodeId, CodeView) {
         shop,
         command::AddCode {
             ask: Some(asking(CITY)),
-            at: command::CodeAt::Here,
+            at: command::CodeAddresses::Here,
             app: None,
         },
     );
@@ -52,7 +52,7 @@ fn connects(world: &mut World, person: NodeId, code: &CodeView) {
         person,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     assert_eq!(
@@ -141,8 +141,8 @@ fn no_rule_answers_the_request_of_a_code() {
     let alice = world.person("alice");
     world.done(
         alice,
-        Add(Rule {
-            things: vec![CITY.to_owned()],
+        AddRule(Rule {
+            subjects: vec![CITY.to_owned()],
             ..Rule::default()
         }),
     );
@@ -226,12 +226,12 @@ fn a_fetched_invitation_serves_only_its_fetcher_once_and_over_its_connection() {
     let other_link = world.stranger(shop);
     let issued = answer(&mut world, shop, link, &fetch(&code)).unwrap();
     assert_eq!(
-        fetched(&code, secret(2), &issued).err(),
+        open_fetch_answer(&code, secret(2), &issued).err(),
         Some(Refusal::CodeNotProved {}),
         "another's nonce"
     );
 
-    let invitation = fetched(&code, secret(1), &issued).unwrap();
+    let invitation = open_fetch_answer(&code, secret(1), &issued).unwrap();
     let (_, noise) =
         Scanner::start(&invitation, BundleSecrets::generate(&mut rng), &mut rng).unwrap();
     let first = PairRequest::Named {
@@ -297,7 +297,7 @@ fn a_code_says_what_is_wrong_with_it_also_to_an_older_program() {
                 alice,
                 command::AddCode {
                     ask: None,
-                    at: command::CodeAt::Here,
+                    at: command::CodeAddresses::Here,
                     app: None
                 }
             )

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Code,
-    step::command::{self, GrantState, Purge},
+    step::command::{self, GrantState, PurgeState},
 };
 use allod_sim::{
     World,
@@ -63,7 +63,7 @@ fn a_revocation_survives_a_crash_of_the_owner_at_every_boundary() {
             );
             assert_eq!(
                 world.grant_of(alice, &grant).purge,
-                Purge::Confirmed,
+                PurgeState::Confirmed,
                 "boundary {boundary}"
             );
         } else {
@@ -99,7 +99,7 @@ fn a_revocation_survives_a_crash_of_the_vendor_at_every_boundary() {
         );
         assert_eq!(
             world.grant_of(alice, &grant).purge,
-            Purge::Confirmed,
+            PurgeState::Confirmed,
             "boundary {boundary}"
         );
 
@@ -188,7 +188,7 @@ fn a_change_survives_a_crash_of_either_side_at_every_boundary() {
 
 #[test]
 fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
-    use allod_protocol::step::command::{PairingStage, WordsAre};
+    use allod_protocol::step::command::{PairingStage, WordsComparison};
     for inviter_crashes in [true, false] {
         for boundary in 0..200 {
             let mut world = World::seeded(94);
@@ -212,7 +212,7 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
                     shop,
                     command::Confirm {
                         id: view.id,
-                        words: WordsAre::TheSame,
+                        words: WordsComparison::Same,
                     },
                 );
             }
@@ -221,7 +221,7 @@ fn pairing_survives_a_crash_at_every_boundary_or_ends_on_both_sides() {
                 alice,
                 command::Confirm {
                     id,
-                    words: WordsAre::TheSame,
+                    words: WordsComparison::Same,
                 },
             );
             world.settle();
@@ -350,5 +350,5 @@ fn a_column_being_handed_over_and_a_purge_go_on_after_crashes() {
         .filter(|key| key.first() == Some(&cells.byte()))
         .count();
     assert_eq!(left, 0);
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 }

@@ -6,13 +6,14 @@ use std::time::Duration;
 use allod_protocol::{
     model::{path::FieldName, refusal::Refusal, value::Value},
     peer::{
-        about::{self, Origin, Unusable},
         naming::SetAccount,
         relationship::Relationship,
+        subject::{self, FindUnusableNames, NameOrigin},
     },
     step::{
         command::{
-            self, Consent, ImportItem, ImportPage, ImportedView, PairingStage, Whose, WordsAre,
+            self, Consent, ImportItem, ImportPage, ImportedView, PairingStage, RecordSubject,
+            WordsComparison,
         },
         tx::StepError,
     },
@@ -40,7 +41,7 @@ impl Shop {
         typed: Option<&str>,
     ) -> String {
         let Self(world, shop) = self;
-        let ids = |world: &World| world.inspect(*shop, |tx| Relationship::all(tx).unwrap());
+        let ids = |world: &World| world.inspect(*shop, |tx| Relationship::load_all(tx).unwrap());
         let before = ids(world);
         let person = world.person(name);
         let (inviter, scanner) = if shop_invites {
@@ -66,7 +67,7 @@ impl Shop {
                 node,
                 command::Confirm {
                     id,
-                    words: WordsAre::TheSame,
+                    words: WordsComparison::Same,
                 },
             );
         }
@@ -92,12 +93,13 @@ impl Shop {
 
     /// The id that a typed word means, or the id of the refusal.
     fn reads(&self, word: &str) -> String {
-        self.0
-            .inspect(self.1, |tx| match about::read(tx, word, Origin::Typed) {
-                Ok(Whose::Peer(peer)) => peer.long(),
+        self.0.inspect(self.1, |tx| {
+            match subject::resolve_subject(tx, word, NameOrigin::Typed) {
+                Ok(RecordSubject::Peer(peer)) => peer.long(),
                 Err(StepError::Refused(why)) => why.id().to_owned(),
                 other => format!("{other:?}"),
-            })
+            }
+        })
     }
 
     fn renames(&mut self, old: &str, new: &str) -> Result<(), Refusal> {
@@ -153,7 +155,7 @@ fn exported(record: &str, about: &str, cells: &[Cell]) -> ImportItem {
 /// A row of a table. All of them have the same identifier.
 fn row(record: &str, about: &str, cells: &[Cell]) -> ImportItem {
     let mut item = exported(record, about, cells);
-    item.identity.given = Some("id:INV-1".to_owned());
+    item.identity.source_id = Some("id:INV-1".to_owned());
     item
 }
 
@@ -218,7 +220,7 @@ fn a_customers_own_invitation_chooses_no_account_and_his_name_is_no_id_and_not_e
         .0
         .outcome(
             shop.1,
-            Unusable(vec![ana[..7].to_owned(), ana[..10].to_owned()]),
+            FindUnusableNames(vec![ana[..7].to_owned(), ana[..10].to_owned()]),
         )
         .unwrap();
     assert_eq!(

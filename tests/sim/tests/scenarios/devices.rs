@@ -6,7 +6,8 @@ use std::time::Duration;
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::devices::{
-        AskToTakeBack, Detail, DeviceEntry, DeviceState, DeviceView, LinkState, List, Mark, Tend,
+        Detail, DeviceEntry, DeviceState, DeviceView, LinkState, ListDevices, MarkDevice,
+        RequestRevocation, SyncDevices,
     },
     model::{
         codec::Coded,
@@ -14,7 +15,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
     },
     peer::platform::Platform,
-    step::command::{self, Direction, Mode, NodeKind, PairingStage, Via, WordsAre},
+    step::command::{self, Direction, Mode, NodeKind, PairingStage, Via, WordsComparison},
 };
 use allod_sim::{World, evil::Evil, network::NodeId, node::Reach, story::Terms};
 
@@ -37,13 +38,13 @@ fn link(world: &mut World, inviter: NodeId, scanner: NodeId, marking: &[NodeId])
     world.pairing(inviter, invited, PairingStage::Open);
     for (node, id, other) in [(inviter, invited, scanner), (scanner, scanned, inviter)] {
         if marking.contains(&node) {
-            world.done(node, Mark(world.name(other).to_owned()));
+            world.done(node, MarkDevice(world.name(other).to_owned()));
         }
         world.done(
             node,
             command::Confirm {
                 id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
     }
@@ -54,7 +55,7 @@ fn link(world: &mut World, inviter: NodeId, scanner: NodeId, marking: &[NodeId])
 fn tend(world: &mut World, nodes: &[NodeId]) {
     for node in nodes.repeat(2) {
         world.run_for(MINUTE);
-        for ended in world.done(node, Tend) {
+        for ended in world.done(node, SyncDevices) {
             world.done(node, command::Forget { peer: ended.long() });
         }
     }
@@ -62,7 +63,7 @@ fn tend(world: &mut World, nodes: &[NodeId]) {
 }
 
 fn device(world: &mut World, node: NodeId) -> DeviceView {
-    world.done(node, List).remove(0)
+    world.done(node, ListDevices).remove(0)
 }
 
 struct Homes {
@@ -102,7 +103,7 @@ fn linked(seed: u64) -> Homes {
 #[test]
 fn a_phone_lends_to_a_public_shop_through_its_market_for_ninety_days_between_openings() {
     let mut world = World::seeded(1);
-    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let shop = world.node("shop", NodeKind::Company, Reach::Public);
     let phone = phone(&mut world);
     world.add_market(shop, "one");
     world.pair(shop, phone);
@@ -147,7 +148,7 @@ fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
     } = linked(2);
     let seen = device(&mut world, phone);
     assert_eq!(
-        (seen.state, seen.loans[0].loan.peer.as_str()),
+        (seen.state, seen.grants[0].grant.peer.as_str()),
         (LinkState::Linked, "shop")
     );
     assert_eq!(
@@ -156,9 +157,9 @@ fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
     );
 
     world.stop(laptop);
-    world.done(phone, AskToTakeBack(loan.long()));
+    world.done(phone, RequestRevocation(loan.long()));
     world.run_for(10 * MINUTE);
-    assert!(device(&mut world, phone).loans[0].is_requested);
+    assert!(device(&mut world, phone).grants[0].is_requested);
 
     world.stop(phone);
     assert_eq!(world.text(shop, laptop, CITY), "Lyon");
@@ -168,7 +169,7 @@ fn a_phone_takes_back_the_loan_of_a_shut_laptop_when_that_wakes() {
 
     world.start(phone);
     tend(&mut world, &[laptop, phone]);
-    assert!(device(&mut world, phone).loans.is_empty());
+    assert!(device(&mut world, phone).grants.is_empty());
 }
 
 #[test]
@@ -209,11 +210,11 @@ fn a_pairing_that_only_one_side_began_under_devices_shows_nothing_and_ends_nothi
             loan,
         } = homes(4, marking);
         let mut seen = world
-            .done(laptop, List)
+            .done(laptop, ListDevices)
             .into_iter()
-            .chain(world.done(phone, List));
+            .chain(world.done(phone, ListDevices));
         assert!(seen.all(|one| one.state == LinkState::Waiting
-            && one.loans.is_empty()
+            && one.grants.is_empty()
             && one.newer.is_empty()));
 
         Evil::takes_over(&mut world, phone, laptop).tells(&mut world, &take_back(loan), None);
@@ -240,11 +241,11 @@ fn no_peer_can_make_itself_a_device_and_none_is_marked_after_its_pairing() {
     assert_eq!(world.text(shop, laptop, CITY), "Lyon");
     for name in ["phone", "shop"] {
         assert_eq!(
-            world.outcome(laptop, Mark(name.to_owned())),
+            world.outcome(laptop, MarkDevice(name.to_owned())),
             Err(Refusal::NotADevice {})
         );
     }
-    assert!(world.done(laptop, List).is_empty());
+    assert!(world.done(laptop, ListDevices).is_empty());
 }
 
 fn take_back(grant: GrantId) -> Body {
@@ -272,14 +273,14 @@ fn a_blocked_phone_gets_no_new_address_and_ends_nothing() {
     world.stop(laptop);
     world.set_market_down("one", true);
     world.start(phone);
-    world.done(phone, AskToTakeBack(loan.long()));
+    world.done(phone, RequestRevocation(loan.long()));
     world.set_market_down("one", false);
     world.start(laptop);
     world.run_for(DAY);
     assert_eq!(world.text(shop, laptop, CITY), "Brest");
     let seen = device(&mut world, phone);
     assert!(
-        seen.state == LinkState::Blocked && seen.loans.is_empty() && seen.newer.is_empty(),
+        seen.state == LinkState::Blocked && seen.grants.is_empty() && seen.newer.is_empty(),
         "{seen:?}"
     );
 }
@@ -295,7 +296,11 @@ fn a_restore_ends_the_link() {
     } = linked(7);
     let backup = world.nodes[phone.0].disk.clone();
     world.put_back(phone, backup);
-    assert!(world.outcome(phone, AskToTakeBack(loan.long())).is_err());
+    assert!(
+        world
+            .outcome(phone, RequestRevocation(loan.long()))
+            .is_err()
+    );
 
     tend(&mut world, &[phone, laptop]);
     assert!(

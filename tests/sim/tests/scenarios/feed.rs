@@ -8,10 +8,10 @@ use allod_protocol::{
     peer::relationship::Relationship,
     sharing::{
         feed::{ActivityKind, ListPeople, ReadFeed, RecentActivity},
-        systems::{Done, ListSystems, RemoveSystem, WaitingPurges},
+        systems::{ConfirmProgress, ListPendingPurges, ListSystems, RemoveSystem},
     },
     step::{
-        command::{Purge, ReadPeople, Usage},
+        command::{PurgeState, ReadPeople, Usage},
         table::Table,
     },
 };
@@ -48,7 +48,7 @@ fn holds(connector: &Connector, text: &str) -> bool {
         .any(|(_, value)| value.to_string() == text)
 }
 
-fn purge(world: &mut World, alice: NodeId, grant: &str) -> Purge {
+fn purge(world: &mut World, alice: NodeId, grant: &str) -> PurgeState {
     world.run_for(A_WHILE);
     world.grant_of(alice, grant).purge
 }
@@ -59,7 +59,7 @@ fn a_purge_is_confirmed_only_when_every_system_has_followed_it() {
     let shop = crm.node;
     let mut post = Connector::register(&mut world, shop, "post");
     world.revoke(alice, &grant);
-    assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
+    assert_eq!(purge(&mut world, alice, &grant), PurgeState::Awaited);
     assert_eq!(
         [Table::Cells, Table::FieldKeys].map(|table| world.rows(shop, table)),
         [0, 0],
@@ -72,7 +72,7 @@ fn a_purge_is_confirmed_only_when_every_system_has_followed_it() {
     world.start(shop);
     assert_eq!(
         purge(&mut world, alice, &grant),
-        Purge::Awaited,
+        PurgeState::Awaited,
         "the cursor of crm is from before"
     );
     let behind = Vec::from_iter(
@@ -82,14 +82,14 @@ fn a_purge_is_confirmed_only_when_every_system_has_followed_it() {
             .map(|system| system.behind),
     );
     assert_eq!(
-        (behind, world.done(shop, WaitingPurges).len()),
+        (behind, world.done(shop, ListPendingPurges).len()),
         (vec![1, 0], 1)
     );
 
     crm.follow(&mut world);
     assert!(!holds(&crm, "Paris"));
-    assert_eq!(purge(&mut world, alice, &grant), Purge::Confirmed);
-    assert!(world.done(shop, WaitingPurges).is_empty());
+    assert_eq!(purge(&mut world, alice, &grant), PurgeState::Confirmed);
+    assert!(world.done(shop, ListPendingPurges).is_empty());
 }
 
 #[test]
@@ -108,16 +108,16 @@ fn an_exception_delays_that_person_alone_and_removing_the_system_ends_the_wait()
 
     world.done(
         shop,
-        Done {
+        ConfirmProgress {
             system: "crm".to_owned(),
             cursor: crm.cursor.unwrap(),
             except,
         },
     );
-    assert_eq!(purge(&mut world, bob, &bobs), Purge::Confirmed);
-    assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
+    assert_eq!(purge(&mut world, bob, &bobs), PurgeState::Confirmed);
+    assert_eq!(purge(&mut world, alice, &grant), PurgeState::Awaited);
     world.done(shop, RemoveSystem("crm".to_owned()));
-    assert_eq!(purge(&mut world, alice, &grant), Purge::Confirmed);
+    assert_eq!(purge(&mut world, alice, &grant), PurgeState::Confirmed);
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn a_removed_value_and_a_closed_relationship_wait_for_the_system_too() {
         world
             .done(crm.node, RecentActivity)
             .iter()
-            .map(|activity| activity.deed),
+            .map(|activity| activity.kind),
     );
     for deed in [
         ActivityKind::Joined,
@@ -197,7 +197,7 @@ fn the_feed_moves_for_a_change_and_not_for_a_read_a_restart_or_the_purge_of_anot
         (Some(1), true)
     );
     assert_eq!(
-        world.done(shop, RecentActivity)[0].deed,
+        world.done(shop, RecentActivity)[0].kind,
         ActivityKind::Changed
     );
 }
@@ -212,7 +212,7 @@ fn what_was_taken_back_is_not_told_as_lent_again() {
     world.settle();
     let newest = world.done(crm.node, RecentActivity).remove(0);
     assert_eq!(
-        (newest.deed, newest.selectors),
+        (newest.kind, newest.selectors),
         (ActivityKind::Lent, vec![EMAIL.parse().unwrap()])
     );
 }
@@ -265,7 +265,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
     let latest = world
         .done(
             alice,
-            view::Latest {
+            view::ListLatestEntries {
                 peer: None,
                 skip: 0,
                 limit: 9,
@@ -299,10 +299,10 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
         ReadPeople {
             people,
             purposes: Some(Vec::new()),
-            usage: Usage::Kept,
+            usage: Usage::Retained,
         },
     );
-    assert!(none[0].loans.is_empty());
+    assert!(none[0].grants.is_empty());
 
     world.run_for(A_WHILE);
     let used = Vec::from_iter(
@@ -330,7 +330,7 @@ fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
             ReadPeople {
                 people: people.clone(),
                 purposes: None,
-                usage: Usage::Kept,
+                usage: Usage::Retained,
             },
         );
     }
@@ -344,7 +344,7 @@ fn a_lender_who_was_away_reads_once_that_a_system_keeps_her_values() {
         ReadPeople {
             people,
             purposes: None,
-            usage: Usage::Kept,
+            usage: Usage::Retained,
         },
     );
     world.run_for(A_WHILE);
@@ -365,7 +365,7 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
     let copy = backup(&world, shop);
     world.put_back(shop, copy);
     world.revoke(alice, &grant);
-    let done = Done {
+    let done = ConfirmProgress {
         system: "crm".to_owned(),
         cursor: crm.cursor.unwrap(),
         except: Vec::new(),
@@ -383,13 +383,13 @@ fn after_a_restore_an_old_cursor_confirms_nothing_and_begins_again() {
         },
     );
     assert_eq!((page.is_restarted, page.people.len()), (true, 1));
-    assert_eq!(purge(&mut world, alice, &grant), Purge::Awaited);
+    assert_eq!(purge(&mut world, alice, &grant), PurgeState::Awaited);
 
     world.believe(alice, shop);
     crm.follow(&mut world);
     assert_eq!(
         (purge(&mut world, alice, &grant), holds(&crm, "Paris")),
-        (Purge::Confirmed, false)
+        (PurgeState::Confirmed, false)
     );
 }
 
@@ -407,7 +407,7 @@ fn a_person_has_no_feed() {
         Err(Refusal::OnlyCompanies {})
     ));
     assert_eq!(
-        [Table::Feed, Table::Listed, Table::Activity].map(|table| world.rows(alice, table)),
+        [Table::Feed, Table::FeedPositions, Table::Activity].map(|table| world.rows(alice, table)),
         [0; 3]
     );
 }
@@ -435,7 +435,7 @@ fn pages_of_people_name_each_customer_once_and_nobody_else() {
         listed.push(person);
     }
 
-    let all = world.inspect(crm.node, |tx| Relationship::all(tx).unwrap());
+    let all = world.inspect(crm.node, |tx| Relationship::load_all(tx).unwrap());
     assert_eq!(listed, Vec::from_iter(all.iter().map(|peer| peer.id)));
 }
 

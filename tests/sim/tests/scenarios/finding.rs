@@ -8,8 +8,8 @@ use allod_protocol::{
         refusal::{Code, Refusal},
         time::Timestamp,
     },
-    peer::domain::{Checked, Due, Found, Listed, Ours},
-    step::command::{self, Delivery, Mode, Unconfirmed},
+    peer::domain::{CheckResult, ListedAddresses, ManageDomain, NextCheck, RecordCheck},
+    step::command::{self, Delivery, Mode, UnconfirmedPurge},
 };
 use allod_sim::{World, network::NodeId, story::Terms};
 
@@ -42,34 +42,43 @@ fn seek(
 }
 
 /// Lets the checks that are due find a file with these addresses. Returns whether one was due.
-fn serves(world: &mut World, alice: NodeId, found: Found, addresses: Vec<String>) -> bool {
+fn serves(world: &mut World, alice: NodeId, found: CheckResult, addresses: Vec<String>) -> bool {
     serves_file(
         world,
         alice,
         found,
-        Listed {
+        ListedAddresses {
             addresses,
-            ..Listed::default()
+            ..ListedAddresses::default()
         },
     )
 }
 
-pub fn serves_file(world: &mut World, alice: NodeId, found: Found, listed: Listed) -> bool {
+pub fn serves_file(
+    world: &mut World,
+    alice: NodeId,
+    found: CheckResult,
+    listed: ListedAddresses,
+) -> bool {
     let due = world
-        .outcome(alice, Due(None))
+        .outcome(alice, NextCheck(None))
         .unwrap()
         .filter(|check| check.wait.is_zero());
-    due.map(|check| world.outcome(alice, Checked(check, found, listed)).unwrap())
-        .is_some()
+    due.map(|check| {
+        world
+            .outcome(alice, RecordCheck(check, found, listed))
+            .unwrap()
+    })
+    .is_some()
 }
 
 fn proven(seed: u64) -> (World, NodeId, NodeId, String) {
     let (mut world, alice, shop, grant) = lent(seed);
     world
-        .outcome(shop, Ours::Prove("shop.example".to_owned()))
+        .outcome(shop, ManageDomain::Prove("shop.example".to_owned()))
         .unwrap();
     world.settle();
-    assert!(serves(&mut world, alice, Found::Named, Vec::new()));
+    assert!(serves(&mut world, alice, CheckResult::Named, Vec::new()));
     (world, alice, shop, grant)
 }
 
@@ -80,9 +89,12 @@ fn domain_state(world: &mut World, alice: NodeId, shop: NodeId) -> command::Doma
 #[test]
 fn a_customer_follows_a_new_key_within_ten_minutes_of_its_publication() {
     let (mut world, alice, shop, _) = proven(2_890);
-    let old = world.done(shop, Ours::Show).unwrap();
+    let old = world.done(shop, ManageDomain::Show).unwrap();
     let new = world
-        .done(shop, Ours::ProveAnew("shop.example".to_owned()))
+        .done(
+            shop,
+            ManageDomain::ProveWithNewKey("shop.example".to_owned()),
+        )
         .unwrap();
     assert_ne!(new.key, old.key);
     world.settle();
@@ -93,7 +105,7 @@ fn a_customer_follows_a_new_key_within_ten_minutes_of_its_publication() {
 
     // The owner takes hours to publish the file.
     for _ in 0..20 {
-        serves(&mut world, alice, Found::NotNamed, Vec::new());
+        serves(&mut world, alice, CheckResult::NotNamed, Vec::new());
         world.run_for(Duration::from_secs(601));
     }
     assert_eq!(
@@ -101,7 +113,7 @@ fn a_customer_follows_a_new_key_within_ten_minutes_of_its_publication() {
         command::DomainState::Gone
     );
 
-    assert!(serves(&mut world, alice, Found::Named, Vec::new()));
+    assert!(serves(&mut world, alice, CheckResult::Named, Vec::new()));
     let standing = world.peer(alice, shop).domain.unwrap();
     assert_eq!(
         (standing.state, standing.key, standing.moved),
@@ -113,18 +125,26 @@ fn a_customer_follows_a_new_key_within_ten_minutes_of_its_publication() {
 fn a_customer_who_missed_the_old_key_in_the_file_checks_the_new_one_as_soon_as_she_hears_of_it() {
     let (mut world, alice, shop, _) = proven(2_891);
     for _ in 0..14 {
-        let check = world.done(alice, Due(Some("shop".to_owned()))).unwrap();
-        world.done(alice, Checked(check, Found::NotNamed, Listed::default()));
+        let check = world
+            .done(alice, NextCheck(Some("shop".to_owned())))
+            .unwrap();
+        world.done(
+            alice,
+            RecordCheck(check, CheckResult::NotNamed, ListedAddresses::default()),
+        );
     }
 
-    world.done(shop, Ours::ProveAnew("shop.example".to_owned()));
+    world.done(
+        shop,
+        ManageDomain::ProveWithNewKey("shop.example".to_owned()),
+    );
     world.run_for(Duration::from_secs(30));
     assert_eq!(
         domain_state(&mut world, alice, shop),
         command::DomainState::Gone,
         "a new key alone lifts no warning"
     );
-    assert!(serves(&mut world, alice, Found::Named, Vec::new()));
+    assert!(serves(&mut world, alice, CheckResult::Named, Vec::new()));
     assert_eq!(
         domain_state(&mut world, alice, shop),
         command::DomainState::Proven
@@ -141,7 +161,7 @@ fn a_revocation_that_has_not_arrived_is_shown_as_that_until_an_invitation_leads_
     assert_eq!(world.text(shop, alice, CITY), "Paris");
     let untold = world
         .peer(alice, shop)
-        .untold
+        .undelivered_revocations
         .expect("the shop has not heard");
     assert_eq!(untold.selectors, [CITY.parse().unwrap()]);
     assert!(untold.since < world.wall(alice).before(Duration::from_secs(7_000)));
@@ -153,7 +173,7 @@ fn a_revocation_that_has_not_arrived_is_shown_as_that_until_an_invitation_leads_
     );
     assert_eq!(
         world.grant_of(alice, &grant).unconfirmed,
-        Some(Unconfirmed::Untold)
+        Some(UnconfirmedPurge::Untold)
     );
 
     let Ok(((_, addresses), told)) = seek(&mut world, alice, shop) else {
@@ -164,7 +184,7 @@ fn a_revocation_that_has_not_arrived_is_shown_as_that_until_an_invitation_leads_
         (world.nodes[shop.0].addresses(), Delivery::Delivered)
     );
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
-    assert_eq!(world.peer(alice, shop).untold, None);
+    assert_eq!(world.peer(alice, shop).undelivered_revocations, None);
     world.settle();
     assert_eq!(
         world.peer(alice, shop).addresses,
@@ -189,11 +209,15 @@ fn what_was_lent_once_and_without_an_end_is_said_to_be_readable_until_the_compan
     world.settle();
     world.stop(shop);
     world.settle();
-    assert_eq!(world.peer(alice, shop).untold, None);
+    assert_eq!(world.peer(alice, shop).undelivered_revocations, None);
 
     world.revoke(alice, &once);
     assert_eq!(
-        world.peer(alice, shop).untold.unwrap().readable_until,
+        world
+            .peer(alice, shop)
+            .undelivered_revocations
+            .unwrap()
+            .readable_until,
         Timestamp::NEVER
     );
 }
@@ -244,11 +268,11 @@ fn a_company_that_moved_by_a_backup_is_found_too() {
     world.settle();
     assert_eq!(world.refused(shop, alice, CITY), Code::Revoked);
     assert!(
-        world.peer(alice, shop).untold.is_some(),
+        world.peer(alice, shop).undelivered_revocations.is_some(),
         "the word of a paused peer confirms nothing"
     );
     world.believe(alice, shop);
-    assert_eq!(world.peer(alice, shop).untold, None);
+    assert_eq!(world.peer(alice, shop).undelivered_revocations, None);
 }
 
 #[test]
@@ -261,9 +285,9 @@ fn a_company_that_was_forgotten_while_away_hears_of_it_by_its_domain() {
 
     // Silence and a file that does not name the key lead nowhere, and the file is read again.
     for (found, is_found) in [
-        (Found::NoAnswer, false),
-        (Found::NotNamed, false),
-        (Found::Named, true),
+        (CheckResult::NoAnswer, false),
+        (CheckResult::NotNamed, false),
+        (CheckResult::Named, true),
     ] {
         world.run_for(Duration::from_secs(60));
         assert!(serves(&mut world, alice, found, here.clone()), "{found:?}");
@@ -277,7 +301,7 @@ fn a_company_that_was_forgotten_while_away_hears_of_it_by_its_domain() {
 
     world.run_for(Duration::from_secs(600));
     assert!(
-        !serves(&mut world, alice, Found::Named, here),
+        !serves(&mut world, alice, CheckResult::Named, here),
         "all is said"
     );
 }
@@ -289,7 +313,7 @@ fn the_file_of_a_company_that_stays_away_is_read_ever_more_rarely() {
     let mut count = 0;
     for _ in 0..3 * 24 * 12 {
         world.run_for(Duration::from_secs(300));
-        if serves(&mut world, alice, Found::Named, Vec::new()) {
+        if serves(&mut world, alice, CheckResult::Named, Vec::new()) {
             count += 1;
         }
     }
@@ -306,17 +330,17 @@ fn a_stranger_at_the_old_address_does_not_keep_the_new_one_from_being_dialled() 
     let shop = world.vendor("shop");
     world.pair(shop, alice);
     world
-        .outcome(shop, Ours::Prove("shop.example".to_owned()))
+        .outcome(shop, ManageDomain::Prove("shop.example".to_owned()))
         .unwrap();
     world.settle();
-    assert!(serves(&mut world, alice, Found::Named, Vec::new()));
+    assert!(serves(&mut world, alice, CheckResult::Named, Vec::new()));
 
     let old = world.nodes[shop.0].addresses();
     world.move_away(shop);
     world.nodes[stranger.0].took_over = old;
     world.run_for(Duration::from_secs(300));
     let here = world.nodes[shop.0].addresses();
-    assert!(serves(&mut world, alice, Found::Named, here));
+    assert!(serves(&mut world, alice, CheckResult::Named, here));
     world.run_for(Duration::from_secs(60));
     assert!(world.peer(alice, shop).online);
 }
@@ -375,7 +399,7 @@ fn a_removal_that_has_not_arrived_is_shown_whether_or_not_it_was_sent() {
         world.remove(alice, CITY);
         assert_eq!(world.text(shop, alice, CITY), "Paris");
         let all = world
-            .outcome(alice, allod_protocol::operations::view::AllUntold)
+            .outcome(alice, allod_protocol::operations::view::ListUndeliveredEnds)
             .unwrap();
         assert_eq!(all["shop"].selectors, [CITY.parse().unwrap()]);
 
@@ -384,7 +408,7 @@ fn a_removal_that_has_not_arrived_is_shown_whether_or_not_it_was_sent() {
         assert_eq!(
             (
                 world.peek(shop, alice, CITY),
-                world.peer(alice, shop).untold
+                world.peer(alice, shop).undelivered_revocations
             ),
             (None, None)
         );

@@ -16,7 +16,7 @@ use allod_protocol::{
     operations::view,
     peer::relationship::Relationship,
     sharing::{agreement, gift},
-    step::command::{self, Direction, ImportItem, Lending, Mode, Purge},
+    step::command::{self, Direction, ImportItem, Lending, Mode, PurgeState},
     wire::body::{Asked, Granted},
 };
 use allod_sim::{
@@ -112,7 +112,7 @@ fn every_end_stops_later_versions_and_removes_nothing() {
         assert_eq!(given(&mut world, alice), ["12", "20"], "{end}");
         assert_eq!(
             world.grant_of(shop, &grant).purge,
-            Purge::None,
+            PurgeState::None,
             "{end}: nobody is told that a gift was dropped"
         );
     }
@@ -138,8 +138,8 @@ fn a_gift_changes_no_record_that_this_company_did_not_give() {
 
     let selector = "invoice/7/total";
     let place = world.inspect(alice, |tx| {
-        gift::path_of(
-            &Relationship::named(tx, "shop").unwrap(),
+        gift::local_path(
+            &Relationship::resolve(tx, "shop").unwrap(),
             &selector.parse().unwrap(),
             None,
         )
@@ -156,13 +156,13 @@ fn no_star_that_was_lent_before_covers_a_gift() {
     world.set(alice, "invoice/own/total", "5");
     world.grant(alice, bank, [TOTALS, "invoice/*/id"]);
     world.settle();
-    let written = world.peer(alice, bank).mine_seq;
+    let written = world.peer(alice, bank).our_sequence;
     world.set_about(shop, "invoice/8/total", "20", "alice");
     world.grant_on(shop, alice, [TOTALS], GIFT);
     world.remove(alice, &path_of(&world, alice, "20").record.to_string());
     assert_eq!(given(&mut world, alice), ["12"]);
     assert_eq!(
-        world.peer(alice, bank).mine_seq,
+        world.peer(alice, bank).our_sequence,
         written,
         "the bank hears of no arrival and no removal"
     );
@@ -333,12 +333,12 @@ fn a_person_gives_nothing_and_is_not_asked_to() {
         not_after: None,
         lease_ms: None,
         reads_per_hour: 0,
-        agreement: agreement::built_in(),
+        agreement: agreement::built_in_hash(),
     };
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     evil.tells(&mut world, &Body::Asked(asked), None);
     evil.tells(&mut world, &Body::Granted(granted), None);
-    assert_eq!(world.peer(shop, alice).theirs_seq, evil.written(&world));
+    assert_eq!(world.peer(shop, alice).their_sequence, evil.written(&world));
     assert!(world.asks(shop).is_empty() && world.grants(shop, Direction::Held).is_empty());
 }
 
@@ -373,8 +373,8 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
     );
 
     let place = world.inspect(alice, |tx| {
-        gift::path_of(
-            &Relationship::named(tx, "shop").unwrap(),
+        gift::local_path(
+            &Relationship::resolve(tx, "shop").unwrap(),
             &"rule/all/lend".parse().unwrap(),
             None,
         )
@@ -396,7 +396,7 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
     };
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     evil.tells(&mut world, &Body::Asked(asked), None);
-    assert_eq!(world.peer(alice, shop).theirs_seq, evil.written(&world));
+    assert_eq!(world.peer(alice, shop).their_sequence, evil.written(&world));
     assert!(world.asks(alice).is_empty());
 }
 

@@ -7,7 +7,7 @@ use allod_protocol::{
     model::refusal::Refusal,
     operations::view,
     step::{
-        command::{self, Direction, GrantState, Purge},
+        command::{self, Direction, GrantState, PurgeState},
         table::Table,
     },
     wire::body::{Closed, GaveBack},
@@ -43,16 +43,16 @@ fn a_holder_drops_what_it_gives_back_and_the_lender_sends_no_more() {
     let view = world.grant_of(alice, &grant);
     assert_eq!(
         (view.state, view.given_back, view.purge, view.uses),
-        (GrantState::Revoked, true, Purge::Confirmed, 1)
+        (GrantState::Revoked, true, PurgeState::Confirmed, 1)
     );
     assert_eq!(
         [Table::Cells, Table::FieldKeys].map(|table| world.rows(shop, table)),
         [0, 0]
     );
 
-    let written = world.peer(alice, shop).mine_seq;
+    let written = world.peer(alice, shop).our_sequence;
     world.set(alice, CITY, "Lyon");
-    assert_eq!(world.peer(alice, shop).mine_seq, written);
+    assert_eq!(world.peer(alice, shop).our_sequence, written);
     assert!(matches!(
         world.outcome(shop, command::GiveBack { grant }),
         Err(Refusal::GrantIsOver { .. })
@@ -70,7 +70,7 @@ fn giving_back_reaches_the_lender_although_a_restore_lost_the_entry() {
     world.run_for(A_WHILE);
     world.believe(alice, shop);
     let view = world.grant_of(alice, &grant);
-    assert_eq!((view.given_back, view.purge), (true, Purge::Confirmed));
+    assert_eq!((view.given_back, view.purge), (true, PurgeState::Confirmed));
 }
 
 #[test]
@@ -116,7 +116,7 @@ fn a_holder_that_forgets_says_what_it_dropped_and_what_it_never_took() {
             1,
             "{entries:?}"
         );
-        assert_eq!(grant.purge, Purge::Confirmed);
+        assert_eq!(grant.purge, PurgeState::Confirmed);
     }
 }
 
@@ -127,6 +127,6 @@ fn closing_alone_confirms_no_purge() {
     let view = world.grant_of(alice, &grant);
     assert_eq!(
         (view.state, view.purge),
-        (GrantState::Revoked, Purge::Awaited)
+        (GrantState::Revoked, PurgeState::Awaited)
     );
 }

@@ -10,7 +10,8 @@ use allod_protocol::{
         relationship::{Freeze, Relationship},
     },
     step::command::{
-        self, Delivery, Direction, GrantState, Hindrance, PeerState, Purge, Unconfirmed,
+        self, Delivery, DeliveryObstacle, Direction, GrantState, PeerState, PurgeState,
+        UnconfirmedPurge,
     },
     wire::{
         body::{Closed, Resumed},
@@ -29,8 +30,8 @@ const MONTH: Duration = Duration::from_secs(31 * 86_400);
 /// How many logs a node has with a peer, including ended ones.
 fn logs(world: &World, node: NodeId, peer: &str) -> usize {
     world.inspect(node, |tx| {
-        let relationship = Relationship::named(tx, peer).unwrap();
-        incarnation::logs(tx, &relationship).unwrap().len()
+        let relationship = Relationship::resolve(tx, peer).unwrap();
+        incarnation::all_logs(tx, &relationship).unwrap().len()
     })
 }
 
@@ -68,8 +69,11 @@ fn a_pairing_that_was_never_confirmed_is_gone_with_the_home_and_can_be_done_agai
     let shop = world.vendor("shop");
     let (_, text) = world.invitation(shop);
     world.accepted(alice, &text);
-    let kept =
-        |world: &World| world.inspect(alice, |tx| Relationship::page(tx, None, 9).unwrap().len());
+    let kept = |world: &World| {
+        world.inspect(alice, |tx| {
+            Relationship::load_page(tx, None, 9).unwrap().len()
+        })
+    };
     assert_eq!(kept(&world), 1);
 
     let home = backup(&world, alice);
@@ -86,7 +90,7 @@ fn what_was_frozen_over_a_fork_stays_frozen() {
     let (mut world, alice, shop, grant) = lent(4_302);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let home = backup(&world, shop);
-    let statement = Resumed::of_grants(Vec::new(), Vec::new());
+    let statement = Resumed::from_grants(Vec::new(), Vec::new());
     evil.tells(&mut world, &Body::Resumed(statement), None);
     world.nodes[shop.0].disk = home;
     evil.tells(&mut world, &Body::Closed(Closed {}), None);
@@ -124,8 +128,11 @@ fn a_home_that_saw_that_it_is_older_goes_on_once_it_was_put_back_in_order() {
     world.nodes[alice.0].disk = home;
     world.start(alice);
     world.settle();
-    let frozen =
-        |world: &World| world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap().frozen);
+    let frozen = |world: &World| {
+        world.inspect(alice, |tx| {
+            Relationship::resolve(tx, "shop").unwrap().frozen
+        })
+    };
     assert_eq!(frozen(&world), Some(Freeze::WeAreOlder));
 
     let home = backup(&world, alice);
@@ -159,7 +166,7 @@ fn the_first_keys_find_a_peer_that_changed_its_keys_since() {
     }
 
     let generations = world.inspect(shop, |tx| {
-        let relationship = Relationship::named(tx, "alice").unwrap();
+        let relationship = Relationship::resolve(tx, "alice").unwrap();
         relationship
             .key_sets
             .iter()
@@ -241,13 +248,13 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     world.settle();
     world.revoke(alice, &first);
     world.revoke_fields(alice, shop, &[PHONE]);
-    assert_eq!(world.grant_of(alice, &first).purge, Purge::Awaited);
+    assert_eq!(world.grant_of(alice, &first).purge, PurgeState::Awaited);
 
     world.put_back(shop, home);
     world.settle();
     assert_eq!(
         world.grant_of(alice, &first).unconfirmed,
-        Some(Unconfirmed::Untold),
+        Some(UnconfirmedPurge::Untold),
         "it may be a thief"
     );
 
@@ -256,7 +263,7 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     // data.
     assert_eq!(
         world.grant_of(alice, &first).unconfirmed,
-        Some(Unconfirmed::Lost)
+        Some(UnconfirmedPurge::Lost)
     );
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 
@@ -265,7 +272,7 @@ fn what_a_holder_that_was_put_back_never_had_is_not_called_dropped_before_it_say
     world.revoke(alice, &second);
     assert_eq!(
         world.grant_of(alice, &second).purge,
-        Purge::Awaited,
+        PurgeState::Awaited,
         "the city was told again, and is held"
     );
 }
@@ -321,8 +328,8 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
 
         // The entries of the ended log reached nobody, so the field is lent again in the new one.
         assert_eq!(
-            (told[0].state, told[0].because),
-            (Delivery::Queued, Some(Hindrance::Offline)),
+            (told[0].state, told[0].obstacle),
+            (Delivery::Queued, Some(DeliveryObstacle::Offline)),
             "{seed}"
         );
 
@@ -357,7 +364,7 @@ fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_a
 
         world.give(alice, command::Sync { peer: None });
         (0..steps).for_each(|_| assert!(world.step()));
-        if world.peer(alice, shop).mine_seq != before.mine_seq {
+        if world.peer(alice, shop).our_sequence != before.our_sequence {
             assert!(steps > 1, "no loan was made during the call");
             return;
         }
@@ -365,8 +372,8 @@ fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_a
         let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
         let (_, told) = world.told(alice, command).unwrap();
         assert_eq!(
-            (told[0].state, told[0].because),
-            (Delivery::Queued, Some(Hindrance::Offline)),
+            (told[0].state, told[0].obstacle),
+            (Delivery::Queued, Some(DeliveryObstacle::Offline)),
             "{steps}"
         );
         assert!(steps < 100, "Alice did not call");

@@ -8,7 +8,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
     },
     step::{
-        command::{self, Concern, Direction, Hindrance, PeerState, Purge},
+        command::{self, Concern, DeliveryObstacle, Direction, PeerState, PurgeState},
         effect::Channel,
     },
     wire::session::{SessionId, SessionRequest},
@@ -104,8 +104,8 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
     assert_eq!(status.older_than, ["shop"]);
     let (_, told) = world.told(alice, set("contact/me/city", "Nice")).unwrap();
     assert_eq!(
-        told[0].because,
-        Some(Hindrance::OlderCopy),
+        told[0].obstacle,
+        Some(DeliveryObstacle::OlderCopy),
         "nobody is told that it goes out later"
     );
 
@@ -133,7 +133,7 @@ fn a_home_put_back_from_yesterday_is_noticed_by_both_and_revoking_still_works() 
         )
         .unwrap();
     assert_eq!(
-        (told[0].state, told[0].because),
+        (told[0].state, told[0].obstacle),
         (command::Delivery::Delivered, None)
     );
 
@@ -157,7 +157,7 @@ fn a_vendor_whose_home_is_put_back_does_not_get_back_what_was_revoked() {
     world.revoke(alice, &grant);
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 
     world.stop(shop);
     world.nodes[shop.0].disk = yesterday;
@@ -236,7 +236,7 @@ fn a_revocation_arrives_whichever_clock_is_wrong_and_both_sides_name_the_other_c
         world.revoke(alice, &grant);
         world.settle();
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
-        assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+        assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
         assert_eq!(
             world.peer(shop, alice).concerns,
             [Concern::ClockAhead { minutes: 3 }]

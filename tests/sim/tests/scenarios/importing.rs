@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     model::{path::FieldName, value::Value},
-    step::command::{self, Consent, Identity, ImportItem, ImportPage, ImportedView},
+    step::command::{self, Consent, ImportItem, ImportPage, ImportedView, RecordIdentity},
 };
 use allod_sim::{World, network::NodeId};
 
@@ -21,9 +21,9 @@ fn card(uid: &str, name: &str, phones: &[&str]) -> ImportItem {
         format!("contact/{}", name.to_lowercase()).parse().unwrap(),
         fields,
     );
-    item.identity = Identity {
-        given: Some(format!("uid:{uid}")),
-        likely: Vec::new(),
+    item.identity = RecordIdentity {
+        source_id: Some(format!("uid:{uid}")),
+        natural_keys: Vec::new(),
     };
     item
 }
@@ -106,7 +106,7 @@ fn a_newer_number_reaches_a_company_after_a_yes_and_an_old_one_is_taken_from_it(
     assert_eq!(world.text(shop, alice, "contact/jan/phone"), "111");
 
     let import_id = import(&mut world, alice, newer(), Consent::Given)
-        .so_far
+        .progress
         .import
         .unwrap()
         .long();
@@ -144,7 +144,7 @@ fn whom_an_undone_import_had_brought_is_gone_at_the_company_too() {
     assert_eq!(world.column(shop, alice, "contact", "phone").len(), 2);
 
     let undo = |consent| command::UndoImport {
-        import: view.so_far.import.unwrap().long(),
+        import: view.progress.import.unwrap().long(),
         consent,
         after: None,
     };

@@ -6,7 +6,7 @@ use allod_crypto::{BundleSecrets, Invitation, pairing::Scanner};
 use allod_protocol::{
     model::{codec::Coded, limits::COMPANY_INVITATIONS_MAX, purpose::Purpose, refusal::Refusal},
     step::{
-        command::{self, Asking, Invite, Mode, PairingStage, WordsAre},
+        command::{self, Invite, Mode, PairingAsk, PairingStage, WordsComparison},
         effect::Channel,
     },
     wire::pair::{PairAnswer, PairRequest},
@@ -15,21 +15,21 @@ use allod_sim::{World, network::NodeId, rng::TestRng};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 
-pub fn asking(selector: &str) -> Box<Asking> {
-    Box::new(Asking {
+pub fn asking(selector: &str) -> Box<PairingAsk> {
+    Box::new(PairingAsk {
         required: vec![selector.parse().unwrap()],
         optional: Vec::new(),
         purpose: Purpose::parse("delivery").unwrap(),
         reason: None,
         benefit: None,
         until: None,
-        lasts: None,
+        duration: None,
         mode: Mode::Follow,
         terms: None,
     })
 }
 
-fn invite(customer: &str, ask: Option<Box<Asking>>) -> Invite {
+fn invite(customer: &str, ask: Option<Box<PairingAsk>>) -> Invite {
     Invite {
         lifetime: HOUR,
         account: None,
@@ -47,9 +47,9 @@ fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
         world.crash(shop);
         world.start(shop);
     };
-    let ask = Box::new(Asking {
+    let ask = Box::new(PairingAsk {
         terms: Some("SD-BASE-DP".to_owned()),
-        lasts: Some(24 * HOUR),
+        duration: Some(24 * HOUR),
         ..*asking("contact/me/city")
     });
     let (id, text, _) = world.done(shop, invite("K-7", Some(ask)));
@@ -79,7 +79,7 @@ fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
         shop,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.settle();
@@ -89,7 +89,7 @@ fn an_invitation_keeps_its_customer_and_its_ask_over_every_restart() {
         alice,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.run_for(Duration::from_secs(400));
@@ -123,19 +123,19 @@ fn an_invitation_with_a_bad_ask_or_number_is_not_made() {
     let city = || *asking("contact/me/city");
     let soon = world.wall(shop).after(HOUR / 2);
     for ask in [
-        Asking {
+        PairingAsk {
             until: Some(soon),
             ..city()
         },
-        Asking {
+        PairingAsk {
             required: Vec::new(),
             ..city()
         },
-        Asking {
+        PairingAsk {
             mode: Mode::Give,
             ..city()
         },
-        Asking {
+        PairingAsk {
             terms: Some("unheard-of".to_owned()),
             ..city()
         },

@@ -32,24 +32,24 @@ fn how_far_each_has_the_others_log_is_shown() {
     let (alice, shop) = world.paired("alice", "shop");
     world.set(alice, "contact/me/city", "Paris");
     world.settle();
-    let before = world.peer(alice, shop).mine_seq;
+    let before = world.peer(alice, shop).our_sequence;
     world.grant(alice, shop, ["contact/me/city"]);
     world.settle();
     let ours = world.peer(alice, shop);
     let theirs = world.peer(shop, alice);
 
     // The grant with its keys, and the value.
-    assert_eq!((ours.mine_seq, ours.queued), (before + 2, 0));
+    assert_eq!((ours.our_sequence, ours.queued), (before + 2, 0));
     assert_eq!(
-        (ours.mine_seq, ours.theirs_seq),
-        (theirs.theirs_seq, theirs.mine_seq)
+        (ours.our_sequence, ours.their_sequence),
+        (theirs.their_sequence, theirs.our_sequence)
     );
 
     world.stop(shop);
     world.settle();
     world.grant(alice, shop, ["contact/me/city"]);
     let now = world.peer(alice, shop);
-    assert_eq!(now.queued, now.mine_seq - ours.mine_seq);
+    assert_eq!(now.queued, now.our_sequence - ours.our_sequence);
     assert!(now.queued > 0);
 }
 
@@ -121,9 +121,9 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
     let vault = node.vault();
     let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
-    let relationship = Relationship::named(&tx, "shop").unwrap();
+    let relationship = Relationship::resolve(&tx, "shop").unwrap();
     assert!(
-        log::own(&tx, &relationship).unwrap().next > 4,
+        log::load_own(&tx, &relationship).unwrap().next_sequence > 4,
         "there are entries before and after the second"
     );
 
@@ -138,10 +138,16 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
 #[test]
 fn a_check_of_the_logs_says_what_is_wrong_with_them() {
     let header = |with: &Relationship, sequence| {
-        Key::entry(with.id.scope(with.my_log), sequence, EntryPart::Header)
+        Key::entry(
+            with.id.scope(with.my_first_log),
+            sequence,
+            EntryPart::Header,
+        )
     };
-    let body = |with: &Relationship| Key::entry(with.id.scope(with.my_log), 2, EntryPart::Body);
-    let key = |with: &Relationship| Key::entry_key(with.id.scope(with.my_log), 2, EntryPart::Body);
+    let body =
+        |with: &Relationship| Key::entry(with.id.scope(with.my_first_log), 2, EntryPart::Body);
+    let key =
+        |with: &Relationship| Key::entry_key(with.id.scope(with.my_first_log), 2, EntryPart::Body);
     assert_eq!(found_after(|_, _| {}), Vec::<&str>::new());
     assert_eq!(
         found_after(|tx, shop| tx.delete(&key(shop))),
@@ -150,11 +156,11 @@ fn a_check_of_the_logs_says_what_is_wrong_with_them() {
     );
 
     let sealed_anew = found_after(|tx, shop| {
-        let of = log::kept_header(tx, shop.id.scope(shop.my_log), 2)
+        let of = log::load_header(tx, shop.id.scope(shop.my_first_log), 2)
             .unwrap()
             .unwrap();
         let BodyKey(stored) = tx.get(&key(shop)).unwrap().unwrap();
-        let aad = entry_aad(b"body", &shop.tag, shop.my_log, 2, &of.previous);
+        let aad = entry_aad(b"body", &shop.tag, shop.my_first_log, 2, &of.previous);
         let sealed = tx.get_raw(&body(shop)).unwrap().unwrap();
         let plain = open(
             &stored.key(),
@@ -208,7 +214,7 @@ fn a_check_of_the_logs_says_what_is_wrong_with_them() {
     let headless = found_after(|tx, shop| {
         let key = Key::own_log(shop.id);
         let mut own: OwnLog = tx.get(&key).unwrap().unwrap();
-        own.last = [9; 32];
+        own.last_hash = [9; 32];
         tx.put(&key, &own);
     });
     assert_eq!(headless, ["verify-head"]);
@@ -226,8 +232,8 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     let vault = node.vault();
     let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
-    let relationship = Relationship::named(&tx, "shop").unwrap();
-    let logs = incarnation::logs(&tx, &relationship).unwrap();
+    let relationship = Relationship::resolve(&tx, "shop").unwrap();
+    let logs = incarnation::all_logs(&tx, &relationship).unwrap();
     assert_eq!(logs.len(), 4, "two ended");
 
     for (former, _) in &logs[..2] {
@@ -254,7 +260,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
 fn a_check_counts_the_records_too() {
     let lost = found_after(|tx, _| {
         let record: RecordPath = "contact/me".parse().unwrap();
-        let packs = Key::table(Table::RecordPacks).and(&tx.record_tag(&record)[..1]);
+        let packs = Key::table(Table::RecordPacks).join(&tx.record_tag(&record)[..1]);
         let (key, _) = tx.scan_raw(&packs, None, 1).unwrap().remove(0);
         tx.delete(&key);
     });

@@ -12,8 +12,8 @@ use allod_protocol::{
     operations::view,
     step::{
         command::{
-            self, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Missing, Mode,
-            Purge,
+            self, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Mode,
+            OnMissingField, PurgeState,
         },
         table::Table,
     },
@@ -89,7 +89,7 @@ fn cells(world: &World, node: NodeId) -> usize {
         .disk
         .rows()
         .keys()
-        .filter(|key| Table::of(key) == Some(Table::Cells))
+        .filter(|key| Table::from_key(key) == Some(Table::Cells))
         .count()
 }
 
@@ -745,7 +745,7 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
             view::Preview {
                 peer: None,
                 selectors: lending.selectors,
-                missing: Missing::Refused,
+                missing: OnMissingField::Refuse,
             },
         );
         assert!(
@@ -771,7 +771,7 @@ fn what_arrived_lies_ready_no_more() {
 
     let keys = world.nodes[alice.0].disk.rows().keys();
     let payloads = keys
-        .filter(|key| Table::of(key) == Some(Table::Entries) && key.last() == Some(&2))
+        .filter(|key| Table::from_key(key) == Some(Table::Entries) && key.last() == Some(&2))
         .count();
     assert_eq!((payloads, world.rows(alice, Table::Flights)), (0, 0));
     assert_eq!(
@@ -802,7 +802,7 @@ fn the_end_of_a_grant_destroys_the_owners_keys_and_withdraws_what_was_not_fetche
     let left = |world: &World| {
         let keys = world.nodes[alice.0].disk.rows().keys();
         let payloads = keys
-            .filter(|key| Table::of(key) == Some(Table::Entries) && key.last() == Some(&2))
+            .filter(|key| Table::from_key(key) == Some(Table::Entries) && key.last() == Some(&2))
             .count();
         (world.rows(alice, Table::FieldKeys), payloads)
     };
@@ -814,11 +814,11 @@ fn the_end_of_a_grant_destroys_the_owners_keys_and_withdraws_what_was_not_fetche
 
     world.run_for(Duration::from_secs(61));
     assert_eq!(left(&world), (0, 0));
-    assert_eq!(world.grant_of(alice, &fetched).purge, Purge::Awaited);
+    assert_eq!(world.grant_of(alice, &fetched).purge, PurgeState::Awaited);
 
     world.start(shop);
     world.run_for(2 * DAY);
-    assert_eq!(world.grant_of(alice, &fetched).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &fetched).purge, PurgeState::Confirmed);
     assert_eq!(
         world.refused(shop, alice, "contact/me/city"),
         Code::Expired,
@@ -862,7 +862,7 @@ fn a_column_that_few_records_have_is_shown_before_it_is_lent() {
             view::Preview {
                 peer: None,
                 selectors,
-                missing: Missing::Refused,
+                missing: OnMissingField::Refuse,
             },
         );
         values.len()
@@ -941,7 +941,7 @@ fn before_something_is_lent_each_value_that_would_leave_is_shown() {
         view::Preview {
             peer: None,
             selectors,
-            missing: Missing::Refused,
+            missing: OnMissingField::Refuse,
         },
     );
 

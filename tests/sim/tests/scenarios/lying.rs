@@ -13,7 +13,7 @@ use allod_protocol::{
         time::Timestamp,
     },
     step::{
-        command::{self, Direction, Mode, PairingStage, PeerState, Purge, WordsAre},
+        command::{self, Direction, Mode, PairingStage, PeerState, PurgeState, WordsComparison},
         table::{Key, Table},
     },
     wire::{
@@ -21,7 +21,7 @@ use allod_protocol::{
             Asked, CellRef, Cells, Closed, Granted, KeysChanged, Purged, Read, Rekey, RekeyStep,
             Revoked, UseLine, Used,
         },
-        header::Head,
+        header::LogHead,
     },
 };
 use allod_sim::{
@@ -65,7 +65,7 @@ fn purpose() -> Purpose {
 /// All rows but the ones that say when a peer was last seen.
 fn rows(world: &World, node: NodeId) -> Vec<(Vec<u8>, Vec<u8>)> {
     let rows = world.nodes[node.0].disk.rows().iter();
-    let rows = rows.filter(|(key, _)| Table::of(key) != Some(Table::TheirLogs));
+    let rows = rows.filter(|(key, _)| Table::from_key(key) != Some(Table::TheirLogs));
     rows.map(|(key, value)| (key.clone(), value.clone()))
         .collect()
 }
@@ -140,7 +140,10 @@ fn a_peer_speaks_for_its_own_grants_only() {
         .into_iter()
         .find(|row| row.id == foreign)
         .unwrap();
-    assert_eq!((row.ended, row.purge, row.uses), (None, Purge::None, 0));
+    assert_eq!(
+        (row.ended, row.purge, row.uses),
+        (None, PurgeState::None, 0)
+    );
 
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
@@ -181,17 +184,17 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let head = evil.head(&world);
     let promises = [
-        Head {
+        LogHead {
             sequence: head.sequence + 1_000,
             hash: [9; 32],
             ..head
         },
-        Head {
+        LogHead {
             at: head.at.after(Duration::from_secs(3_600)),
             until: Timestamp::NEVER,
             ..head
         },
-        Head {
+        LogHead {
             sequence: head.sequence - 1,
             hash: evil.hash_of(&world, head.sequence - 1),
             ..head
@@ -202,7 +205,7 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
         let mut message = evil.message(&world, Vec::new());
         message.heads = vec![evil.signs(
             &world,
-            Head {
+            LogHead {
                 until: Timestamp::NEVER,
                 ..promise
             },
@@ -219,7 +222,7 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
     let mut message = evil.message(&world, Vec::new());
     message.heads = vec![evil.signs(
         &world,
-        Head {
+        LogHead {
             at: world.wall(alice),
             until: Timestamp::NEVER,
             ..head
@@ -244,13 +247,13 @@ fn a_head_that_promises_too_much_lengthens_no_lease() {
 fn of_two_heads_of_one_millisecond_the_one_that_promises_more_counts() {
     let (mut world, alice, shop, _) = lent(214);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
-    let head = Head {
+    let head = LogHead {
         at: world.wall(alice),
         ..evil.head(&world)
     };
     for until in [head.at, Timestamp::NEVER, head.at] {
         let mut message = evil.message(&world, Vec::new());
-        message.heads = vec![evil.signs(&world, Head { until, ..head })];
+        message.heads = vec![evil.signs(&world, LogHead { until, ..head })];
         assert!(matches!(evil.says(&mut world, &message), Met::Answer(_)));
     }
 
@@ -326,7 +329,7 @@ fn a_lower_head_that_contradicts_what_was_signed_is_a_fork_too() {
     let mut message = evil.message(&world, Vec::new());
     message.heads = vec![evil.signs(
         &world,
-        Head {
+        LogHead {
             sequence: head.sequence - 1,
             hash: [9; 32],
             ..head
@@ -477,7 +480,7 @@ fn pending_with_evil(seed: u64) -> (World, NodeId, Evil, InvitationId) {
         shop,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.settle();
@@ -520,7 +523,7 @@ fn the_goodbye_of_a_peer_that_is_only_pending_harms_nobody() {
         alice,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     assert_eq!(late.stage, PairingStage::Ended);
@@ -546,13 +549,13 @@ fn a_flood_of_asks_is_bounded_and_of_kinds_unknown_is_kept_and_ignored() {
         },
         None,
     );
-    let first = world.peer(alice, shop).theirs_seq + 1;
+    let first = world.peer(alice, shop).their_sequence + 1;
     let last = evil.written(&world);
     let entries = evil.entries(&world, first..=last);
     let message = evil.message(&world, entries);
     assert!(matches!(evil.says(&mut world, &message), Met::Answer(_)));
     assert_eq!(world.asks(alice).len(), OPEN_ASKS_MAX);
-    assert_eq!(world.peer(alice, shop).theirs_seq, last);
+    assert_eq!(world.peer(alice, shop).their_sequence, last);
     world.verify(alice);
 }
 
@@ -560,7 +563,7 @@ fn a_flood_of_asks_is_bounded_and_of_kinds_unknown_is_kept_and_ignored() {
 fn a_message_with_more_entries_than_one_may_hold_is_refused_whole() {
     let (mut world, alice, shop, _) = lent(210);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
-    let before = world.peer(alice, shop).theirs_seq;
+    let before = world.peer(alice, shop).their_sequence;
     for _ in 0..=ENTRIES_PER_SYNC_MAX {
         evil.writes(
             &mut world,
@@ -576,7 +579,7 @@ fn a_message_with_more_entries_than_one_may_hold_is_refused_whole() {
     assert!(entries.len() > ENTRIES_PER_SYNC_MAX);
     let message = evil.message(&world, entries);
     assert_eq!(evil.says(&mut world, &message), Met::Silence);
-    assert_eq!(world.peer(alice, shop).theirs_seq, before);
+    assert_eq!(world.peer(alice, shop).their_sequence, before);
 }
 
 #[test]

@@ -116,11 +116,12 @@ fn after_a_restore_the_version_that_was_lent_comes_again() {
 fn forgets_where_it_lent(world: &mut World, owner: NodeId) {
     let disk = &mut world.nodes[owner.0].disk;
     let mut batch = Batch::new();
-    for key in disk
-        .rows()
-        .keys()
-        .filter(|key| matches!(Table::of(key), Some(Table::LentOnce | Table::OnceVersions)))
-    {
+    for key in disk.rows().keys().filter(|key| {
+        matches!(
+            Table::from_key(key),
+            Some(Table::LentOnce | Table::OnceVersions)
+        )
+    }) {
         batch.delete(key.clone());
     }
     assert_eq!(batch.len(), 2);

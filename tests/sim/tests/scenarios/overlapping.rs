@@ -19,19 +19,19 @@ const ONCE: Terms = Terms {
 /// The values that the shop reads of Alice, and whether their loan has a date.
 fn seen(world: &mut World, shop: NodeId) -> Vec<(String, bool)> {
     world.settle();
-    let people = vec![world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap().id)];
+    let people = vec![world.inspect(shop, |tx| Relationship::resolve(tx, "alice").unwrap().id)];
     let person = world
         .done(
             shop,
             ReadPeople {
                 people,
                 purposes: None,
-                usage: Usage::Kept,
+                usage: Usage::Retained,
             },
         )
         .remove(0);
     let mut seen = Vec::new();
-    for loan in person.loans {
+    for loan in person.grants {
         let fields = loan.records.iter().flat_map(|(_, fields)| fields);
         seen.extend(fields.map(|(_, value)| (value.to_string(), loan.as_of.is_some())));
     }

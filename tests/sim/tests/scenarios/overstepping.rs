@@ -20,19 +20,19 @@ use allod_protocol::{
     peer::{case::Case, log, relationship::Relationship},
     sharing::ask::Ask,
     step::{
-        command::{self, AskDirection, AskState, Direction, Mode, PeerState, Purge},
+        command::{self, AskDirection, AskState, Direction, Mode, PeerState, PurgeState},
         effect::Channel,
         secret::StoredKey,
         table::{Key, Table},
     },
     wire::{
         body::{
-            Answered, AskEnd, Asked, CellContent, CellPlace, CellRef, Cells, CellsPayload, Granted,
-            KeysChanged, KeysPayload, Paired, Purged, Read, Rekey, RekeyStep, Revoked, UseLine,
-            Used,
+            Answered, AskEnd, Asked, CellContent, CellContext, CellRef, Cells, CellsPayload,
+            Granted, KeysChanged, KeysPayload, Paired, Purged, Read, Rekey, RekeyStep, Revoked,
+            UseLine, Used,
         },
-        header::{ENTRY_DOMAIN, Head, Header},
-        session::{SessionAnswer, Sync},
+        header::{ENTRY_DOMAIN, Header, LogHead},
+        session::{SessionAnswer, SyncMessage},
     },
 };
 use allod_sim::{
@@ -114,7 +114,7 @@ fn rows(world: &World, node: NodeId, table: Table) -> Vec<(Vec<u8>, Vec<u8>)> {
         .disk
         .rows()
         .iter()
-        .filter(|(key, _)| Table::of(key) == Some(table));
+        .filter(|(key, _)| Table::from_key(key) == Some(table));
     rows.map(|(key, value)| (key.clone(), value.clone()))
         .collect()
 }
@@ -258,10 +258,10 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
     let own = world.ask(alice, shop, &["transaction/order-7/amount"], &[]);
     world.done(alice, command::WithdrawAsk { ask: own });
     world.settle();
-    let withdrawn = world.inspect(alice, |tx| Ask::all(tx).unwrap().remove(0).id);
+    let withdrawn = world.inspect(alice, |tx| Ask::load_all(tx).unwrap().remove(0).id);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let state = |world: &World, ask| {
-        let all = world.inspect(alice, |tx| Ask::all(tx).unwrap());
+        let all = world.inspect(alice, |tx| Ask::load_all(tx).unwrap());
         all.into_iter()
             .find(|known| known.id == ask)
             .expect("it is known")
@@ -337,7 +337,7 @@ fn the_first_entry_of_a_log_is_said_once() {
     let (mut world, alice, shop, _) = lent(302, Terms::default());
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let profile = world.inspect(shop, |tx| {
-        Relationship::named(tx, "alice").unwrap().their_profile
+        Relationship::resolve(tx, "alice").unwrap().their_profile
     });
     let again = Body::Paired(Paired {
         profile: allod_protocol::wire::body::Profile {
@@ -346,7 +346,7 @@ fn the_first_entry_of_a_log_is_said_once() {
         },
     });
     evil.tells(&mut world, &again, None);
-    assert_eq!(world.peer(alice, shop).calls_itself, "shop");
+    assert_eq!(world.peer(alice, shop).announced_name, "shop");
 }
 
 #[test]
@@ -378,9 +378,9 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     );
 
     let key = world.inspect(shop, |tx| {
-        Relationship::named(tx, "alice").unwrap().their_key()
+        Relationship::resolve(tx, "alice").unwrap().their_key()
     });
-    let head = answer.heads[0].verified(&key).unwrap();
+    let head = answer.heads[0].verify(&key).unwrap();
     assert_eq!(head.until, head.at);
 
     evil.tells(&mut world, &asks_for(1, &[CITY]), None);
@@ -398,11 +398,11 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     assert!(answer.entries.iter().all(|entry| entry.payload.is_empty()));
     assert!(world.asks(alice).is_empty() && world.stored_grants(alice, Direction::Held).is_empty());
 
-    let written = world.peer(alice, shop).mine_seq;
+    let written = world.peer(alice, shop).our_sequence;
     world.set(alice, CITY, "Lyon");
     world.settle();
     assert_eq!(
-        world.peer(alice, shop).mine_seq,
+        world.peer(alice, shop).our_sequence,
         written,
         "not even that there is a new version"
     );
@@ -418,7 +418,7 @@ fn a_frozen_peer_can_purge_and_nothing_else_and_is_told_that_nothing_is_good_for
     );
     assert_eq!(
         world.grant_of(alice, &follows.long()).purge,
-        Purge::Confirmed
+        PurgeState::Confirmed
     );
 }
 
@@ -570,7 +570,7 @@ fn a_head_is_relied_on_until_it_says_and_no_longer() {
     let (mut world, alice, shop, _) = lent(307, terms);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let at = world.wall(alice);
-    let head = Head {
+    let head = LogHead {
         at,
         until: at.after(Duration::from_secs(60)),
         ..evil.head(&world)
@@ -602,7 +602,7 @@ fn a_head_below_what_was_verified_lengthens_nothing_however_new_it_is() {
     let mut message = evil.message(&world, Vec::new());
     message.heads = vec![evil.signs(
         &world,
-        Head {
+        LogHead {
             at,
             until: at.after(LEASE_MAX),
             ..lower
@@ -629,7 +629,7 @@ fn tells_city(
 ) -> Met {
     let mut rng = TestRng::stream(version, "cells");
     let sealed = world.inspect(evil.node, |tx| {
-        let shop = Relationship::named(tx, "shop").unwrap();
+        let shop = Relationship::resolve(tx, "shop").unwrap();
         let key = match tx
             .get::<FieldKey>(&Key::field_key(shop.id.scope(grant), 0, epoch))
             .unwrap()
@@ -641,9 +641,9 @@ fn tells_city(
             .unwrap()
             .unwrap();
 
-        let place = CellPlace {
+        let place = CellContext {
             relationship: &shop.tag,
-            log: shop.my_log,
+            log: shop.my_first_log,
             grant,
             selector: &row.selectors[0].selector,
             record: None::<Pseudonym>,
@@ -813,7 +813,9 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
         }
         .to_bytes();
         let key = world.inspect(evil.node, |tx| {
-            Relationship::named(tx, "shop").unwrap().signing()
+            Relationship::resolve(tx, "shop")
+                .unwrap()
+                .signing_identity()
         });
         entry.header = header.to_vec();
         entry.signature = key.sign(ENTRY_DOMAIN, &header).to_vec();
@@ -825,7 +827,7 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
         let mut message = evil.message(world, Vec::new());
         message.heads = vec![evil.signs(
             world,
-            Head {
+            LogHead {
                 log: other,
                 ..evil.head(world)
             },
@@ -839,7 +841,7 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
         evil.says(world, &message)
     });
     let message = evil.message(&world, Vec::new());
-    let of = |heads, have| Sync {
+    let of = |heads, have| SyncMessage {
         heads: vec![message.heads[0].clone(); heads],
         have: vec![message.have[0]; have],
         ..message.clone()
@@ -858,7 +860,7 @@ fn an_acknowledgement_of_another_history_freezes() {
     let (mut world, alice, shop, _) = lent(311, Terms::default());
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     world.grant(alice, shop, [STREET]);
-    let newest = world.peer(alice, shop).mine_seq;
+    let newest = world.peer(alice, shop).our_sequence;
     assert!(evil.have(&world).sequence < newest);
     let message = evil.knows_more(&world, newest);
     evil.says(&mut world, &message);
@@ -964,9 +966,9 @@ fn a_change_of_keys_is_done_for_the_generation_that_it_was_begun_for() {
     world.run_for(Duration::from_secs(29 * 86_400));
     let written = |world: &World| {
         world.inspect(alice, |tx| {
-            log::own(tx, &Relationship::named(tx, "shop").unwrap())
+            log::load_own(tx, &Relationship::resolve(tx, "shop").unwrap())
                 .unwrap()
-                .next
+                .next_sequence
         })
     };
 
@@ -1010,7 +1012,7 @@ fn after_a_change_of_keys_a_copy_of_a_home_from_before_opens_no_session() {
     world.run_for(Duration::from_secs(400));
     for (node, other) in [(alice, "shop"), (shop, "alice")] {
         let sets = world.inspect(node, |tx| {
-            Relationship::named(tx, other).unwrap().key_sets.len()
+            Relationship::resolve(tx, other).unwrap().key_sets.len()
         });
         assert_eq!(sets, 1, "the old keys are gone");
         assert_eq!(

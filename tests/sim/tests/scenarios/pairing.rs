@@ -4,14 +4,14 @@ use std::{collections::BTreeMap, time::Duration};
 
 use allod_protocol::{
     model::{
-        address::{dial_address, multiaddr},
+        address::{parse_multiaddr, to_multiaddr},
         codec::Coded,
         id::InvitationId,
         limits::{ACCEPT_WITHIN, INVITATION_LIFETIME_MAX, INVITATIONS_MAX, PENDING_MAX},
         refusal::{Code, Refusal},
     },
     step::{
-        command::{self, Command, PairingStage, PeerState, WordsAre},
+        command::{self, Command, PairingStage, PeerState, WordsComparison},
         effect::Channel,
     },
     wire::pair::{PairAnswer, PairRequest},
@@ -158,7 +158,7 @@ fn words_that_differ_end_it_on_both_sides_and_leave_nothing() {
         alice,
         command::Confirm {
             id,
-            words: WordsAre::Different,
+            words: WordsComparison::Different,
         },
     );
     world.settle();
@@ -206,7 +206,7 @@ fn a_pairing_that_only_one_side_confirms_grants_nothing_and_is_erased() {
         alice,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.settle();
@@ -236,7 +236,7 @@ fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
         alice,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.crash(alice);
@@ -246,7 +246,7 @@ fn a_pairing_is_finished_when_one_side_crashes_between_the_two_confirmations() {
         shop,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.run_for(Duration::from_secs(400));
@@ -266,7 +266,7 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
             bob,
             command::Confirm {
                 id: scanned.id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
         world.settle();
@@ -280,7 +280,7 @@ fn who_confirmed_and_went_away_is_paired_when_it_is_back() {
             alice,
             command::Confirm {
                 id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
         assert_eq!(world.peer(alice, bob).state, PeerState::Paired);
@@ -328,7 +328,7 @@ fn who_confirmed_alone_and_went_away_finds_nobody_and_keeps_nothing() {
         bob,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.stop(bob);
@@ -357,7 +357,7 @@ fn who_confirmed_is_told_when_the_others_time_is_over() {
         shop,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.run_for(Duration::from_secs(660));
@@ -379,7 +379,7 @@ fn a_pairing_that_is_never_heard_of_again_is_erased_after_a_month() {
         alice,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.stop(bob);
@@ -496,7 +496,7 @@ fn an_invitation_that_was_taken_back_is_good_for_nobody() {
         alice,
         command::Confirm {
             id,
-            words: WordsAre::Different,
+            words: WordsComparison::Different,
         },
     );
     assert_eq!(
@@ -531,7 +531,7 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
             yes.0,
             command::Confirm {
                 id: yes.1,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
         world.run_for(Duration::from_millis(2 * seed));
@@ -539,7 +539,7 @@ fn one_side_says_no_while_the_other_confirms_and_both_nodes_go_on() {
             no.0,
             command::Confirm {
                 id: no.1,
-                words: WordsAre::Different,
+                words: WordsComparison::Different,
             },
         );
         world.settle();
@@ -581,7 +581,7 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
             alice,
             command::Confirm {
                 id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
         world.settle();
@@ -589,7 +589,7 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
             shop,
             command::Confirm {
                 id: scanned.id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
         world.run_for(Duration::from_millis(2 * seed));
@@ -599,7 +599,7 @@ fn who_breaks_off_when_the_other_side_has_just_confirmed_leaves_nobody_paired_al
                 alice,
                 command::Confirm {
                     id,
-                    words: WordsAre::Different,
+                    words: WordsComparison::Different,
                 },
             );
         } else {
@@ -630,7 +630,7 @@ fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
             node,
             command::Confirm {
                 id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
     }
@@ -641,7 +641,7 @@ fn whoever_is_paired_says_no_too_late_and_the_other_side_does_not_hear_it() {
         alice,
         command::Confirm {
             id,
-            words: WordsAre::Different,
+            words: WordsComparison::Different,
         },
     );
     world.settle();
@@ -669,7 +669,7 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
         alice,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.settle();
@@ -679,7 +679,7 @@ fn who_was_forgotten_before_it_was_heard_to_be_paired_finds_that_out() {
         bob,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     assert_eq!(world.peer(bob, alice).state, PeerState::Paired);
@@ -708,7 +708,7 @@ fn forgetting_a_peer_that_is_not_confirmed_ends_the_pairing_for_both() {
         shop,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.settle();
@@ -754,8 +754,8 @@ fn an_invitation_takes_the_addresses_that_can_be_dialled_and_gives_them_back() {
         "/ip6/2001:db8::1/tcp/4433",
         "/ip6/2001:db8::1/udp/4433/quic-v1",
     ] {
-        let address = dial_address(whole).unwrap_or_else(|| panic!("{whole}"));
-        assert_eq!(multiaddr(&address), whole);
+        let address = parse_multiaddr(whole).unwrap_or_else(|| panic!("{whole}"));
+        assert_eq!(to_multiaddr(&address), whole);
     }
     for nothing in [
         "",
@@ -764,7 +764,7 @@ fn an_invitation_takes_the_addresses_that_can_be_dialled_and_gives_them_back() {
         "/ip6/192.0.2.1/tcp/1",
         "/ip4/192.0.2.1/udp/1",
     ] {
-        assert_eq!(dial_address(nothing), None, "{nothing}");
+        assert_eq!(parse_multiaddr(nothing), None, "{nothing}");
     }
 }
 
@@ -793,7 +793,7 @@ fn an_invitation_is_listed_as_what_became_of_it_and_forgotten_an_hour_after_its_
         alice,
         command::Confirm {
             id: taken_back,
-            words: WordsAre::Different,
+            words: WordsComparison::Different,
         },
     );
     let (left, _) = world.invitation(alice);
@@ -982,7 +982,7 @@ fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
         shop,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     ) {
         Ok(view) => assert_eq!(view.stage, PairingStage::Open),
@@ -1018,7 +1018,7 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
         shop,
         command::Confirm {
             id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     let link = *world.network.links.keys().next().unwrap();
@@ -1037,7 +1037,7 @@ fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
         alice,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     assert_eq!(
@@ -1058,7 +1058,7 @@ fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() 
             shop,
             command::AddCode {
                 ask: None,
-                at: command::CodeAt::Here,
+                at: command::CodeAddresses::Here,
                 app: None,
             },
         )

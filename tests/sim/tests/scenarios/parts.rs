@@ -4,7 +4,9 @@
 use std::collections::BTreeSet;
 
 use allod_protocol::{
-    exchanges::rights::{Explanation, Reply, RequestId, Right, State, Step, SystemKeeps},
+    exchanges::rights::{
+        Explanation, Reply, RequestId, RequestState, RequestStep, Right, SystemKeeps,
+    },
     model::{
         path::{FieldName, Kind},
         refusal::Refusal,
@@ -12,11 +14,11 @@ use allod_protocol::{
     },
     operations::fulfil::{
         Fulfil,
-        parts::{ListOpen, PAGE_RECORDS_MAX, PutPart},
+        parts::{ListOpenRequests, PAGE_RECORDS_MAX, PutPart},
     },
     sharing::{
         feed::ReadFeed,
-        systems::{AddSystem, Done, RemoveSystem},
+        systems::{AddSystem, ConfirmProgress, RemoveSystem},
     },
     step::table::Table,
 };
@@ -69,7 +71,7 @@ fn keeps(ground: &str) -> Vec<SystemKeeps> {
     }]
 }
 
-fn plain(id: RequestId, step: Step) -> Reply {
+fn plain(id: RequestId, step: RequestStep) -> Reply {
     Reply {
         request: id.long(),
         step,
@@ -86,7 +88,7 @@ fn an_answer_waits_for_each_system_and_carries_their_records_to_the_asker_alone(
         add(&mut world, shop, name, answers_rights);
     }
     let id = ask(&mut world, alice, "shop", Right::Access, &[]);
-    let open = world.done(shop, ListOpen(all())).items.remove(0);
+    let open = world.done(shop, ListOpenRequests(all())).items.remove(0);
     assert_eq!(
         (open.request, open.waiting_for.join(" ")),
         (id, "crm erp".to_owned())
@@ -155,7 +157,7 @@ fn an_answer_waits_for_each_system_and_carries_their_records_to_the_asker_alone(
         ["erp"]
     );
     let refused = world
-        .outcome(shop, answer(id, Step::Done, &[]))
+        .outcome(shop, answer(id, RequestStep::Done, &[]))
         .unwrap_err();
     assert_eq!(
         refused,
@@ -197,7 +199,7 @@ fn an_answer_waits_for_each_system_and_carries_their_records_to_the_asker_alone(
         ),
         (0, 1)
     );
-    assert!(world.done(shop, ListOpen(all())).items.is_empty());
+    assert!(world.done(shop, ListOpenRequests(all())).items.is_empty());
     assert!(matches!(
         world.outcome(shop, part("crm", id, &[])),
         Err(Refusal::CaseIsOver { .. })
@@ -234,7 +236,7 @@ fn an_erasure_is_partial_if_a_system_keeps_something_and_lent_copies_are_gone_on
     world.done(
         shop,
         Fulfil {
-            reply: plain(id, Step::Done),
+            reply: plain(id, RequestStep::Done),
             keep: Vec::new(),
             until: None,
         },
@@ -249,7 +251,7 @@ fn an_erasure_is_partial_if_a_system_keeps_something_and_lent_copies_are_gone_on
             view.state,
             &view.request.end.unwrap().explanation.ground[..]
         ),
-        (State::Partly, "Tax law")
+        (RequestState::Partly, "Tax law")
     );
     assert_eq!(covered.systems[0].kept, keeps("Tax law"));
     assert_eq!(
@@ -270,7 +272,7 @@ fn an_erasure_is_partial_if_a_system_keeps_something_and_lent_copies_are_gone_on
         .cursor;
     world.done(
         shop,
-        Done {
+        ConfirmProgress {
             system: "crm".to_owned(),
             cursor,
             except: Vec::new(),
@@ -289,14 +291,14 @@ fn a_part_goes_with_its_request_or_its_system_and_no_system_sees_a_request_in_do
     add(&mut world, shop, "erp", true);
     let id = ask(&mut world, alice, "shop", Right::Port, &[]);
     world.done(shop, part("crm", id, &[("order/1", "#crm")]));
-    world.done(alice, plain(id, Step::Withdrawn));
+    world.done(alice, plain(id, RequestStep::Withdrawn));
     world.settle();
     assert_eq!(world.rows(shop, Table::SystemParts), 0);
 
     let id = ask(&mut world, alice, "shop", Right::Object, &[]);
     world.done(shop, part("crm", id, &[]));
     assert!(matches!(
-        world.outcome(shop, answer(id, Step::Done, &[])),
+        world.outcome(shop, answer(id, RequestStep::Done, &[])),
         Err(Refusal::PartsMissing { .. })
     ));
     world.done(shop, part("erp", id, &[]));
@@ -317,14 +319,15 @@ fn a_part_goes_with_its_request_or_its_system_and_no_system_sees_a_request_in_do
     let copy = backup(&world, alice);
     restore(&mut world, alice, copy);
     assert!(
-        show(&mut world, shop, id).in_doubt && world.done(shop, ListOpen(all())).items.is_empty()
+        show(&mut world, shop, id).in_doubt
+            && world.done(shop, ListOpenRequests(all())).items.is_empty()
     );
     assert!(matches!(
         world.outcome(shop, part("crm", id, &[])),
         Err(Refusal::NoSuchCase { .. })
     ));
     assert!(matches!(
-        world.outcome(shop, answer(id, Step::Done, &[])),
+        world.outcome(shop, answer(id, RequestStep::Done, &[])),
         Err(Refusal::AskerInDoubt { .. })
     ));
 }

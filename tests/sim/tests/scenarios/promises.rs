@@ -13,7 +13,7 @@ use allod_protocol::{
     model::{id::LogId, purpose::Purpose},
     peer::{
         case::Case,
-        log::{self, OwnLog, TheirLog},
+        log::{self, OwnLog, PeerLog},
         relationship::Relationship,
     },
     sharing::{flight, grant::Grant},
@@ -72,7 +72,7 @@ fn said(change: impl FnOnce(&mut Tx<'_>)) -> Option<String> {
     let now = node.now(now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
     change(&mut tx);
-    let held = catch_unwind(AssertUnwindSafe(|| invariants::hold(&tx)));
+    let held = catch_unwind(AssertUnwindSafe(|| invariants::check_step(&tx)));
     held.map(|held| held.expect("the home is sound"))
         .err()
         .map(words)
@@ -85,17 +85,17 @@ fn words(panic: Box<dyn std::any::Any + Send>) -> String {
 }
 
 fn peer(tx: &Tx<'_>, name: &str) -> Relationship {
-    Relationship::named(tx, name).expect("they are paired")
+    Relationship::resolve(tx, name).expect("they are paired")
 }
 
 fn only_grant(tx: &Tx<'_>, name: &str) -> Grant {
-    Grant::with(tx, peer(tx, name).id)
+    Grant::load_all_with(tx, peer(tx, name).id)
         .expect("the home is sound")
         .remove(0)
 }
 
 fn grant_with_gym(tx: &Tx<'_>, direction: Direction) -> Grant {
-    let grants = Grant::with(tx, peer(tx, "gym").id).expect("the home is sound");
+    let grants = Grant::load_all_with(tx, peer(tx, "gym").id).expect("the home is sound");
     grants
         .into_iter()
         .find(|grant| grant.direction == direction)
@@ -111,7 +111,7 @@ fn hands_over(tx: &mut Tx<'_>, to: &str, grant: &mut Grant) {
     });
     let sequence =
         log::append(tx, &relationship, &body, Some(b"what was lent")).expect("the home is sound");
-    flight::note_flight(tx, &relationship, grant, sequence).unwrap();
+    flight::mark_in_flight(tx, &relationship, grant, sequence).unwrap();
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn a_revocation_cannot_be_forgotten() {
 
     let lent_again = said(|tx| {
         let mut grant = only_grant(tx, "shop");
-        grant.selectors[1].taken_back = None;
+        grant.selectors[1].revoked_at = None;
         grant.save(tx);
     });
     assert_eq!(
@@ -243,7 +243,7 @@ fn no_log_and_no_head_goes_back() {
     let own = said(|tx| {
         let key = Key::own_log(peer(tx, "shop").id);
         let mut own: OwnLog = tx.get(&key).unwrap().unwrap();
-        own.next -= 1;
+        own.next_sequence -= 1;
         tx.put(&key, &own);
     });
     assert_eq!(own.as_deref(), Some("I4: our own log went back"));
@@ -270,10 +270,10 @@ fn no_log_and_no_head_goes_back() {
         Some("I4: what a peer has of our log went back")
     );
 
-    let theirs = |change: fn(&mut TheirLog)| {
+    let theirs = |change: fn(&mut PeerLog)| {
         said(|tx| {
             let key = Key::their_log(peer(tx, "shop").id);
-            let mut their: TheirLog = tx.get(&key).unwrap().unwrap();
+            let mut their: PeerLog = tx.get(&key).unwrap().unwrap();
             change(&mut their);
             tx.put(&key, &their);
         })
@@ -284,7 +284,7 @@ fn no_log_and_no_head_goes_back() {
         Some("I4: a peer's log to us became another")
     );
     assert_eq!(
-        theirs(|their| their.next -= 1).as_deref(),
+        theirs(|their| their.next_sequence -= 1).as_deref(),
         Some("I4: a peer's log went back")
     );
     assert_eq!(

@@ -6,8 +6,8 @@ use std::time::Duration;
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::{
-        rights::{Explanation, New, Reply, Right, Step},
-        threads::{KIND, Show, Write},
+        rights::{Explanation, Reply, RequestStep, Right, SendRequest},
+        threads::{KIND, ShowThread, WriteMessage},
     },
     model::{limits::RESTORE_PAUSE, refusal::Code},
     operations::{
@@ -84,7 +84,7 @@ fn records(world: &mut World, node: NodeId) -> Vec<String> {
 fn write(world: &mut World, node: NodeId, peer: &str, text: &str) {
     world.done(
         node,
-        Write {
+        WriteMessage {
             peer: peer.to_owned(),
             text: text.to_owned(),
         },
@@ -96,7 +96,7 @@ fn messages(world: &mut World, node: NodeId, peer: &str) -> usize {
     world
         .done(
             node,
-            Show {
+            ShowThread {
                 peer: peer.to_owned(),
                 before: None,
                 limit: 1_000,
@@ -228,13 +228,13 @@ fn a_flood_of_every_kind_is_pruned_and_another_companys_data_stays() {
 fn a_huge_answer_to_her_request_is_pruned_and_her_own_data_never_is() {
     let (mut world, alice, shop, grant) = lent(75_103);
     world.set_about(shop, "order/1/item", &"x".repeat(120_000), "alice");
-    let new = New {
+    let new = SendRequest {
         peer: "shop".to_owned(),
         right: Right::Access,
         paths: Vec::new(),
         text: String::new(),
     };
-    let request = world.done(alice, new).request.shown.long();
+    let request = world.done(alice, new).request.shown_id.long();
     world.settle();
     let explanation = Explanation {
         ground: String::new(),
@@ -243,7 +243,7 @@ fn a_huge_answer_to_her_request_is_pruned_and_her_own_data_never_is() {
     };
     let reply = Reply {
         request,
-        step: Step::Done,
+        step: RequestStep::Done,
         explanation,
     };
     world.done(
@@ -299,11 +299,11 @@ fn an_entry_that_was_pruned_is_no_damage_when_its_writer_sends_it_again() {
 
     // What the backup did hold is still checked.
     edit(&mut world, alice, |tx| {
-        let peer = Relationship::named(tx, "shop").unwrap();
-        let theirs = log::theirs(tx, &peer).unwrap();
+        let peer = Relationship::resolve(tx, "shop").unwrap();
+        let theirs = log::load_peer(tx, &peer).unwrap();
         let newest = Key::entries_of(peer.id.scope(theirs.log))
-            .and(&(theirs.next - 2).to_be_bytes())
-            .and(&[0]);
+            .join(&(theirs.next_sequence - 2).to_be_bytes())
+            .join(&[0]);
         tx.delete(&newest);
     });
     assert!(!world.done(alice, view::Verify { peer: None }).ok);
@@ -315,7 +315,10 @@ fn each_of_her_changes_is_counted_and_nothing_that_a_peer_does_counts_as_hers() 
     edit(&mut world, alice, |tx| Revision::begin(tx).unwrap());
     let counts = |world: &World| {
         world.inspect(alice, |tx| {
-            (Revision::of(tx).unwrap(), revision::received(tx).unwrap())
+            (
+                Revision::load_or_default(tx).unwrap(),
+                revision::received_count(tx).unwrap(),
+            )
         })
     };
 

@@ -5,7 +5,7 @@ use allod_protocol::{
         purpose::Purpose,
         refusal::{Code, Refusal},
     },
-    step::command::{self, Mode, Why},
+    step::command::{self, Mode, ReadContext},
 };
 use allod_sim::{World, network::NodeId, story::Terms};
 
@@ -41,9 +41,9 @@ fn read(
     path: &str,
     purpose: Option<&str>,
 ) -> Result<Vec<String>, Refusal> {
-    let why = Why {
+    let why = ReadContext {
         purpose: purpose.map(|word| Purpose::parse(word).unwrap()),
-        ..Why::default()
+        ..ReadContext::default()
     };
     let get = command::Get {
         paths: vec![path.parse().unwrap()],

@@ -17,12 +17,13 @@ use allod_protocol::{
         relationship::Relationship,
     },
     step::command::{
-        self, Direction, GrantState, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed,
+        self, Direction, GrantState, Mode, Page, PairingStage, PeerState, PurgeState,
+        UnconfirmedPurge,
     },
     wire::{
-        body::{Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
+        body::{Closed, KeysChanged, KeysPayload, Paired, Resumed, StatedGrant},
         doubt::Objection,
-        session::Sync,
+        session::SyncMessage,
     },
 };
 use allod_sim::{
@@ -42,8 +43,8 @@ const MONTH: Duration = Duration::from_secs(31 * 86_400);
 /// All logs of a node with one peer, those that ended first.
 fn logs(world: &World, node: NodeId, peer: &str) -> Vec<LogId> {
     world.inspect(node, |tx| {
-        let relationship = Relationship::named(tx, peer).unwrap();
-        incarnation::logs(tx, &relationship)
+        let relationship = Relationship::resolve(tx, peer).unwrap();
+        incarnation::all_logs(tx, &relationship)
             .unwrap()
             .into_iter()
             .map(|(log, _)| log)
@@ -52,9 +53,9 @@ fn logs(world: &World, node: NodeId, peer: &str) -> Vec<LogId> {
 }
 
 /// The first message of a restored node.
-fn first_words(world: &World, evil: &Evil) -> Sync {
+fn first_words(world: &World, evil: &Evil) -> SyncMessage {
     let through = evil.written(world);
-    Sync {
+    SyncMessage {
         have: Vec::new(),
         ..evil.message(world, evil.entries(world, 1..=through))
     }
@@ -67,7 +68,7 @@ fn begins_with(
     victim: NodeId,
     under: Option<LogId>,
     body: &Body,
-) -> Option<(Evil, Sync)> {
+) -> Option<(Evil, SyncMessage)> {
     let mut evil = Evil::comes_back(world, node, victim)?;
     evil.begins(world, under);
     assert_eq!(evil.writes(world, body, None), 1);
@@ -75,26 +76,26 @@ fn begins_with(
     Some((evil, said))
 }
 
-fn statement(given: Vec<Stated>, held: Vec<Stated>) -> Body {
-    Body::Resumed(Resumed::of_grants(given, held))
+fn statement(given: Vec<StatedGrant>, held: Vec<StatedGrant>) -> Body {
+    Body::Resumed(Resumed::from_grants(given, held))
 }
 
 /// Sends this message, and checks that nothing of it is stored.
-fn is_dropped(world: &mut World, victim: NodeId, evil: &mut Evil, said: &Sync, what: &str) {
+fn is_dropped(world: &mut World, victim: NodeId, evil: &mut Evil, said: &SyncMessage, what: &str) {
     let before = world.inspect(victim, |tx| {
-        let relationship = Relationship::named(tx, "shop").unwrap();
+        let relationship = Relationship::resolve(tx, "shop").unwrap();
         (
-            log::own(tx, &relationship).unwrap().log,
-            log::theirs(tx, &relationship).unwrap().log,
+            log::load_own(tx, &relationship).unwrap().log,
+            log::load_peer(tx, &relationship).unwrap().log,
         )
     });
     assert_eq!(evil.says(world, said), Met::Silence, "{what}");
 
     let after = world.inspect(victim, |tx| {
-        let relationship = Relationship::named(tx, "shop").unwrap();
+        let relationship = Relationship::resolve(tx, "shop").unwrap();
         (
-            log::own(tx, &relationship).unwrap().log,
-            log::theirs(tx, &relationship).unwrap().log,
+            log::load_own(tx, &relationship).unwrap().log,
+            log::load_peer(tx, &relationship).unwrap().log,
         )
     });
     assert_eq!(before, after, "{what}");
@@ -187,14 +188,14 @@ fn one_that_waits_is_content_with_nothing_but_a_statement() {
     let (mut world, alice, shop, grant) = lent(4_202);
     let home = backup(&world, alice);
     let profile = world.inspect(alice, |tx| {
-        Relationship::named(tx, "shop")
+        Relationship::resolve(tx, "shop")
             .unwrap()
             .their_profile
             .clone()
     });
     world.revoke(alice, &grant);
     world.settle();
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 
     world.stop(shop);
     let theirs = backup(&world, shop);
@@ -250,7 +251,7 @@ fn what_is_stated_can_be_read_again_whatever_epochs_a_lender_names() {
 
     let home = backup(&world, shop);
     world.put_back(shop, home);
-    let query = view::Log {
+    let query = view::ListEntries {
         peer: None,
         since: None,
         page: all(),
@@ -270,8 +271,8 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
         let (mut world, alice, shop, _) = lent(4_203);
         let stands = |world: &World| {
             let next = world.inspect(alice, |tx| {
-                let relationship = Relationship::named(tx, "shop").unwrap();
-                log::own(tx, &relationship).unwrap().next
+                let relationship = Relationship::resolve(tx, "shop").unwrap();
+                log::load_own(tx, &relationship).unwrap().next_sequence
             });
             (
                 next,
@@ -299,15 +300,15 @@ fn a_statement_in_the_middle_of_a_log_moves_nothing() {
         // minute.
         world.run_for(Duration::from_secs(1));
         let before = stands(&world);
-        let held = vec![Stated {
+        let held = vec![StatedGrant {
             grant: world.stored_grants(alice, Direction::Given)[0].id,
             live: vec![(0, 1_000)],
         }];
-        let held = Body::Resumed(Resumed::of_grants(Vec::new(), held));
+        let held = Body::Resumed(Resumed::from_grants(Vec::new(), held));
         for body in [statement(Vec::new(), Vec::new()), held] {
             let sequence = evil.writes(&mut world, &body, None);
             let entries = evil.entries(&world, sequence..=sequence);
-            let said = Sync {
+            let said = SyncMessage {
                 have: Vec::new(),
                 ..evil.message(&world, entries)
             };
@@ -334,10 +335,10 @@ fn nothing_that_is_lent_goes_out_while_it_is_suspended() {
     assert!(world.peer(alice, shop).online);
 
     let sent = world.inspect(alice, |tx| {
-        let relationship = Relationship::named(tx, "shop").unwrap();
-        let own = log::own(tx, &relationship).unwrap();
-        let bodies =
-            (1..own.next).filter_map(|n| kinds::kept_body(tx, &relationship, own.log, n).unwrap());
+        let relationship = Relationship::resolve(tx, "shop").unwrap();
+        let own = log::load_own(tx, &relationship).unwrap();
+        let bodies = (1..own.next_sequence)
+            .filter_map(|n| kinds::load_body(tx, &relationship, own.log, n).unwrap());
         bodies
             .map(|(_, body)| body.name().to_owned())
             .collect::<Vec<_>>()
@@ -365,8 +366,8 @@ fn what_lay_ready_in_a_log_that_ended_is_withdrawn() {
     let own = logs(&world, alice, "shop")[0];
     let ready = |world: &World| {
         world.inspect(alice, |tx| {
-            let own = Relationship::named(tx, "shop").unwrap().id.scope(own);
-            let entries = (1..).map_while(|n| log::wire_entry(tx, own, n).unwrap());
+            let own = Relationship::resolve(tx, "shop").unwrap().id.scope(own);
+            let entries = (1..).map_while(|n| log::load_wire_entry(tx, own, n).unwrap());
             entries.filter(|entry| !entry.payload.is_empty()).count()
         })
     };
@@ -392,9 +393,9 @@ fn no_head_of_a_log_that_ended_is_relied_on() {
 
     let head = |world: &World| {
         world.inspect(shop, |tx| {
-            let relationship = Relationship::named(tx, "alice").unwrap();
-            let their = log::theirs(tx, &relationship).unwrap();
-            (their.next, their.head)
+            let relationship = Relationship::resolve(tx, "alice").unwrap();
+            let their = log::load_peer(tx, &relationship).unwrap();
+            (their.next_sequence, their.head)
         })
     };
     let (_, former) = head(&world);
@@ -456,12 +457,12 @@ fn where_a_log_began_is_forgotten_once_the_other_side_has_it() {
         // Whether the chain's beginning is kept, and whether the other side has all.
         let stands = |world: &World, node, peer: &str| {
             world.inspect(node, |tx| {
-                let relationship = Relationship::named(tx, peer).unwrap();
-                let own = log::own(tx, &relationship).unwrap();
-                let row = Incarnation::of(tx, &relationship).unwrap();
+                let relationship = Relationship::resolve(tx, peer).unwrap();
+                let own = log::load_own(tx, &relationship).unwrap();
+                let row = Incarnation::load(tx, &relationship).unwrap();
                 (
                     row.is_some_and(|row| row.offer(own.log).is_some()),
-                    own.acknowledged + 1 == own.next,
+                    own.acknowledged + 1 == own.next_sequence,
                 )
             })
         };
@@ -518,15 +519,15 @@ fn what_was_taken_back_is_not_gone_before_its_holder_says_so() {
     let (mut world, alice, shop, grant) = lent(4_208);
     world.stop(shop);
     world.revoke(alice, &grant);
-    let held = vec![Stated {
+    let held = vec![StatedGrant {
         grant: world.stored_grants(alice, Direction::Given)[0].id,
         live: vec![(0, 0)],
     }];
-    let body = Body::Resumed(Resumed::of_grants(Vec::new(), held));
+    let body = Body::Resumed(Resumed::from_grants(Vec::new(), held));
     let (mut evil, said) =
         begins_with(&mut world, shop, alice, None, &body).expect("the first keys are known");
     assert!(matches!(evil.says(&mut world, &said), Met::Answer(_)));
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Awaited);
 }
 
 #[test]
@@ -539,7 +540,7 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
     // Alice accepts the shop's new log. The shop never gets her answer, and her next backup has its
     // log.
     let mut evil = Evil::comes_back(&mut world, shop, alice).expect("the first keys are known");
-    let said = Sync {
+    let said = SyncMessage {
         have: Vec::new(),
         ..evil.message(&world, evil.entries(&world, 1..=evil.written(&world)))
     };
@@ -572,7 +573,7 @@ fn two_that_were_put_back_hear_each_other_though_one_knew_the_others_new_log() {
 fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
     let (mut world, alice, shop, _) = lent(4_020);
     let home = backup(&world, shop);
-    let mut silenced = |what: &str, change: &mut dyn FnMut(&World, &mut Evil, &mut Sync)| {
+    let mut silenced = |what: &str, change: &mut dyn FnMut(&World, &mut Evil, &mut SyncMessage)| {
         world.stop(shop);
         world.nodes[shop.0].disk = home.clone();
         let mut evil = Evil::comes_back(&mut world, shop, alice).expect("the first keys are known");
@@ -593,8 +594,8 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
 
     silenced("a log of its victim", &mut |world, evil, _| {
         let log = world.inspect(alice, |tx| {
-            let relationship = Relationship::named(tx, "shop").unwrap();
-            log::own(tx, &relationship).unwrap().log
+            let relationship = Relationship::resolve(tx, "shop").unwrap();
+            log::load_own(tx, &relationship).unwrap().log
         });
         evil.offer = evil.offer.map(|(_, chain)| (log, chain));
     });
@@ -624,19 +625,19 @@ fn a_new_log_begins_with_a_statement_and_under_an_id_that_nobody_had() {
     );
 }
 
-fn too_far() -> Stated {
-    Stated {
+fn too_far() -> StatedGrant {
+    StatedGrant {
         grant: GrantId::from_bytes([1; 16]),
         live: vec![(0, EPOCH_MAX + 1)],
     }
 }
 
-fn too_many() -> Vec<Stated> {
+fn too_many() -> Vec<StatedGrant> {
     (0..=STATED_MAX)
         .map(|n| {
             let mut grant = [2; 16];
             grant[..8].copy_from_slice(&n.to_le_bytes());
-            Stated {
+            StatedGrant {
                 grant: GrantId::from_bytes(grant),
                 live: vec![(0, 0)],
             }
@@ -664,10 +665,10 @@ fn who_claims_to_hold_what_was_taken_back_gets_nothing_of_it() {
 
     world.resume(alice, shop);
     let sent = world.inspect(alice, |tx| {
-        let relationship = Relationship::named(tx, "shop").unwrap();
-        let own = log::own(tx, &relationship).unwrap();
-        let bodies =
-            (1..own.next).filter_map(|n| kinds::kept_body(tx, &relationship, own.log, n).unwrap());
+        let relationship = Relationship::resolve(tx, "shop").unwrap();
+        let own = log::load_own(tx, &relationship).unwrap();
+        let bodies = (1..own.next_sequence)
+            .filter_map(|n| kinds::load_body(tx, &relationship, own.log, n).unwrap());
         bodies
             .filter(|(_, body)| match body {
                 Body::Keys(keys) => keys.grant.to_string() == taken,
@@ -696,23 +697,23 @@ fn a_purge_that_was_said_in_a_log_that_was_lost_is_confirmed_all_the_same() {
         world.start(shop);
         world.settle();
         if !backup_of_holder {
-            assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+            assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
             world.put_back(alice, later);
-            assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
+            assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Awaited);
         }
 
         world.run_for(Duration::from_secs(800));
         if backup_of_holder {
             assert_eq!(
                 world.grant_of(alice, &grant).purge,
-                Purge::Awaited,
+                PurgeState::Awaited,
                 "it may be a thief"
             );
             world.believe(alice, shop);
         }
         assert_eq!(
             world.grant_of(alice, &grant).purge,
-            Purge::Confirmed,
+            PurgeState::Confirmed,
             "{backup_of_holder}"
         );
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
@@ -733,7 +734,7 @@ fn a_holder_that_comes_back_from_before_a_grant_has_confirmed_nothing() {
     let shown = world.grant_of(alice, &grant);
     assert_eq!(
         (shown.purge, shown.unconfirmed),
-        (Purge::Awaited, Some(Unconfirmed::Lost))
+        (PurgeState::Awaited, Some(UnconfirmedPurge::Lost))
     );
 }
 
@@ -766,7 +767,7 @@ fn a_log_begins_once_in_a_session() {
 fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
     let (mut world, alice, shop, _) = lent(4_028);
     let home = backup(&world, shop);
-    let held = vec![Stated {
+    let held = vec![StatedGrant {
         grant: world.stored_grants(alice, Direction::Given)[0].id,
         live: vec![(0, EPOCH_MAX)],
     }];
@@ -780,7 +781,7 @@ fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
         world.run_for(Duration::from_secs(60));
     }
 
-    let query = view::Log {
+    let query = view::ListEntries {
         peer: None,
         since: None,
         page: Page {
@@ -826,7 +827,7 @@ fn who_states_the_grants_of_others_moves_nothing() {
     let (mut world, alice, shop, _) = lent(4_022);
     let home = backup(&world, shop);
     let id = world.stored_grants(alice, Direction::Given)[0].id;
-    let of_ours = |live: Vec<(u16, u32)>| Stated { grant: id, live };
+    let of_ours = |live: Vec<(u16, u32)>| StatedGrant { grant: id, live };
 
     // These state our grant as lent to us, a selector that does not exist, and one selector twice.
     for body in [
@@ -896,7 +897,7 @@ fn one_that_was_frozen_or_never_confirmed_is_not_found_by_the_first_keys() {
     evil.tells(&mut world, &statement(Vec::new(), Vec::new()), None);
     world.settle();
     let frozen = world.inspect(alice, |tx| {
-        Relationship::named(tx, "shop").unwrap().frozen.is_some()
+        Relationship::resolve(tx, "shop").unwrap().frozen.is_some()
     });
     assert!(frozen);
 
@@ -914,7 +915,7 @@ fn a_thief_who_says_nothing_under_the_first_keys_takes_no_line_of_the_peers() {
     let mut evil = Evil::comes_back(&mut world, thief, alice).expect("the first keys are known");
     evil.offer = None;
     assert!(
-        matches!(evil.says(&mut world, &Sync::nothing()), Met::Answer(answer) if answer.is_nothing())
+        matches!(evil.says(&mut world, &SyncMessage::empty()), Met::Answer(answer) if answer.is_empty())
     );
     assert!(world.peer(alice, shop).online);
 

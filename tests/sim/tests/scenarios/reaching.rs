@@ -5,16 +5,16 @@ use std::time::Duration;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
     peer::{
-        markets::Markets,
+        markets::ManageMarkets,
         pairing::{
             counter::BoxesADay,
-            invitation::{Scanned, read_invitation},
+            invitation::{Scanned, parse_scanned},
         },
         platform::Platform,
     },
     step::{
-        command::{self, NodeKind, PairingStage, PeerState, Via, WordsAre},
-        effect::{Channel, Serves},
+        command::{self, NodeKind, PairingStage, PeerState, Via, WordsComparison},
+        effect::{BoxAudience, Channel},
     },
 };
 use allod_sim::{
@@ -42,7 +42,7 @@ fn restart(world: &mut World, nodes: &[NodeId]) {
     world.run_for(MINUTE);
 }
 
-fn served(world: &World, node: NodeId) -> Vec<Serves> {
+fn served(world: &World, node: NodeId) -> Vec<BoxAudience> {
     world
         .markets
         .boxes_of(node)
@@ -51,7 +51,7 @@ fn served(world: &World, node: NodeId) -> Vec<Serves> {
         .collect()
 }
 
-fn box_for(world: &World, node: NodeId, serves: Serves) -> Place {
+fn box_for(world: &World, node: NodeId, serves: BoxAudience) -> Place {
     world
         .markets
         .boxes_of(node)
@@ -62,7 +62,7 @@ fn box_for(world: &World, node: NodeId, serves: Serves) -> Place {
 }
 
 fn shop_at_home(world: &mut World) -> NodeId {
-    let shop = world.node("shop", NodeKind::Vendor, Reach::Private);
+    let shop = world.node("shop", NodeKind::Company, Reach::Private);
     world.add_market(shop, "one");
     shop
 }
@@ -112,11 +112,11 @@ fn two_homes_pair_lend_and_take_back_through_the_inviters_market() {
     world.revoke(ana, &grant);
     assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
     assert!(
-        world.done(bo, Markets::List).is_empty(),
+        world.done(bo, ManageMarkets::List).is_empty(),
         "the market serves this relationship alone"
     );
     assert!(
-        matches!(served(&world, ana)[..], [Serves::Peer(_)]),
+        matches!(served(&world, ana)[..], [BoxAudience::Peer(_)]),
         "the invitation's box is closed"
     );
 
@@ -135,7 +135,7 @@ fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
     let bo = world.person_at_home("bo", &[]);
     let [(_, used), (_, unused)] = [(); 2].map(|()| world.invitation(ana));
     let [used_boxes, unused_boxes] =
-        [&used, &unused].map(|text| read_invitation(text).unwrap().boxes(Platform::Computer));
+        [&used, &unused].map(|text| parse_scanned(text).unwrap().boxes_for(Platform::Computer));
     assert!(used_boxes.len() == 2 && used_boxes.iter().all(|one| !unused_boxes.contains(one)));
 
     restart(&mut world, &[ana]);
@@ -149,7 +149,7 @@ fn an_invitations_box_survives_a_restart_and_goes_with_the_invitation() {
         bo,
         command::Confirm {
             id: view.id,
-            words: WordsAre::Different,
+            words: WordsComparison::Different,
         },
     );
     world.run_for(2 * MINUTE);
@@ -169,32 +169,32 @@ fn a_shop_has_one_box_for_all_its_invitations_and_codes() {
         shop,
         command::AddCode {
             ask: None,
-            at: command::CodeAt::Here,
+            at: command::CodeAddresses::Here,
             app: None,
         },
     );
     let (_, text) = world.invitation(shop);
     assert_eq!(
-        read_invitation(&text).unwrap().boxes(Platform::Computer),
-        read_invitation(&code.text)
+        parse_scanned(&text).unwrap().boxes_for(Platform::Computer),
+        parse_scanned(&code.text)
             .unwrap()
-            .boxes(Platform::Computer)
+            .boxes_for(Platform::Computer)
     );
 
     restart(&mut world, &[shop]);
-    assert_eq!(served(&world, shop), [Serves::Counter]);
+    assert_eq!(served(&world, shop), [BoxAudience::Counter]);
     let view = world.accepted(ana, &code.text);
     world.done(
         ana,
         command::Confirm {
             id: view.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     restart_later(&mut world, ana);
     assert_eq!(world.peer(shop, ana).via, Some(Via::Market));
 
-    world.done(shop, Markets::Remove(url("one")));
+    world.done(shop, ManageMarkets::Remove(url("one")));
     assert!(
         served(&world, shop).is_empty()
             && world.done(shop, command::Codes {})[0].markets.is_empty()
@@ -217,7 +217,7 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
             shop,
             command::AddCode {
                 ask: None,
-                at: command::CodeAt::Here,
+                at: command::CodeAddresses::Here,
                 app: None,
             },
         )
@@ -228,11 +228,11 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
         ana,
         command::Confirm {
             id: view.id,
-            words: WordsAre::Different,
+            words: WordsComparison::Different,
         },
     );
     let fetch = first_request(&world, ana, Channel::Pair);
-    let counter = box_for(&world, shop, Serves::Counter);
+    let counter = box_for(&world, shop, BoxAudience::Counter);
     world.wiretap = Some(Vec::new());
     for _ in 0..700 {
         let link = world.call_at(&counter);
@@ -258,25 +258,27 @@ fn a_flood_through_the_market_leaves_the_counter_open() {
 #[test]
 fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     let mut world = World::seeded(5);
-    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let shop = world.node("shop", NodeKind::Company, Reach::Public);
     let ana = world.person_at_home("ana", &["one"]);
     world.add_market(shop, "one");
     let code = world.done(
         shop,
         command::AddCode {
             ask: None,
-            at: command::CodeAt::Here,
+            at: command::CodeAddresses::Here,
             app: None,
         },
     );
     assert_eq!(
         (&code.markets[..], &served(&world, shop)[..]),
-        (&[url("one")][..], &[Serves::Counter][..])
+        (&[url("one")][..], &[BoxAudience::Counter][..])
     );
 
     for text in [&code.text, &world.invitation(shop).1] {
-        let scanned = read_invitation(text).unwrap();
-        assert!(scanned.named_boxes().len() == 1 && scanned.markets(Platform::Computer).is_empty());
+        let scanned = parse_scanned(text).unwrap();
+        assert!(
+            scanned.named_boxes().len() == 1 && scanned.markets_for(Platform::Computer).is_empty()
+        );
     }
 
     world.pair(shop, ana);
@@ -291,7 +293,7 @@ fn a_public_company_names_its_box_and_a_computer_ignores_it() {
     );
     assert_eq!(
         served(&world, shop),
-        [Serves::Counter],
+        [BoxAudience::Counter],
         "a customer who dials costs no box"
     );
 }
@@ -306,11 +308,11 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
         shop,
         command::AddCode {
             ask,
-            at: command::CodeAt::Here,
+            at: command::CodeAddresses::Here,
             app,
         },
     );
-    let boxes = |code: &command::CodeView| read_invitation(&code.text).unwrap().named_boxes();
+    let boxes = |code: &command::CodeView| parse_scanned(&code.text).unwrap().named_boxes();
 
     let replaced = world.done(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
 
@@ -329,7 +331,7 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
     assert_ne!(boxes(new), boxes(&old));
     assert_eq!(
         served(&world, shop),
-        [Serves::Counter; 2],
+        [BoxAudience::Counter; 2],
         "the old box still takes revocations"
     );
     world.move_away(shop);
@@ -342,17 +344,17 @@ fn replaced_codes_keep_their_ask_and_share_neither_key_nor_box_with_the_old_ones
     world.done(shop, allod_protocol::peer::pairing::code::ReplaceCodes);
     let counters = served(&world, shop)
         .into_iter()
-        .filter(|serves| *serves == Serves::Counter);
+        .filter(|serves| *serves == BoxAudience::Counter);
     assert_eq!(counters.count(), 2, "the oldest box is closed");
 }
 
 #[test]
 fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
     let mut world = World::seeded(53);
-    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let shop = world.node("shop", NodeKind::Company, Reach::Public);
     let add = || command::AddCode {
         ask: None,
-        at: command::CodeAt::Here,
+        at: command::CodeAddresses::Here,
         app: None,
     };
     let dead = |world: &mut World| {
@@ -360,7 +362,7 @@ fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
         Vec::from_iter(
             codes
                 .iter()
-                .filter(|code| code.is_dead_for_phones())
+                .filter(|code| code.is_unusable_for_phones())
                 .map(|code| code.id),
         )
     };
@@ -373,7 +375,7 @@ fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
 
     world.done(
         shop,
-        allod_protocol::peer::markets::Markets::Remove(url("one")),
+        allod_protocol::peer::markets::ManageMarkets::Remove(url("one")),
     );
     assert_eq!(dead(&mut world), [printed.id]);
 
@@ -384,7 +386,7 @@ fn a_code_is_dead_for_phones_once_its_last_market_is_removed() {
 #[test]
 fn a_public_company_answers_its_code_at_its_box_too() {
     let mut world = World::seeded(51);
-    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let shop = world.node("shop", NodeKind::Company, Reach::Public);
     let ana = world.person_at_home("ana", &[]);
     world.add_market(shop, "one");
     let text = world
@@ -392,24 +394,24 @@ fn a_public_company_answers_its_code_at_its_box_too() {
             shop,
             command::AddCode {
                 ask: None,
-                at: command::CodeAt::Here,
+                at: command::CodeAddresses::Here,
                 app: None,
             },
         )
         .text;
 
-    let Scanned::Code(code) = read_invitation(&text).unwrap() else {
+    let Scanned::Code(code) = parse_scanned(&text).unwrap() else {
         panic!("it is a counter code")
     };
 
-    let counter = box_for(&world, shop, Serves::Counter);
+    let counter = box_for(&world, shop, BoxAudience::Counter);
     world.wiretap = Some(Vec::new());
     let view = world.accepted(ana, &text);
     world.done(
         ana,
         command::Confirm {
             id: view.id,
-            words: WordsAre::Different,
+            words: WordsComparison::Different,
         },
     );
     let fetch = first_request(&world, ana, Channel::Pair);
@@ -421,7 +423,7 @@ fn a_public_company_answers_its_code_at_its_box_too() {
 #[test]
 fn a_relationship_that_began_through_a_market_moves_to_a_public_address() {
     let mut world = World::seeded(6);
-    let shop = world.node("shop", NodeKind::Vendor, Reach::Public);
+    let shop = world.node("shop", NodeKind::Company, Reach::Public);
     let ana = world.person_at_home("ana", &["one"]);
     world.pair(ana, shop);
     world.settle();
@@ -460,7 +462,7 @@ fn a_stranger_at_a_private_address_stops_neither_pairing_nor_calling() {
             shop,
             command::AddCode {
                 ask: None,
-                at: command::CodeAt::Here,
+                at: command::CodeAddresses::Here,
                 app: None,
             },
         )
@@ -475,7 +477,7 @@ fn an_invitation_without_addresses_is_not_taken_for_a_connected_peers() {
     let ana = world.person_behind_nat("ana");
     world.add_market(ana, "one");
     let (_, text) = world.invitation(ana);
-    let scanned = read_invitation(&text).unwrap();
+    let scanned = parse_scanned(&text).unwrap();
     assert!(matches!(scanned, Scanned::Invitation(_)) && scanned.addresses().is_empty());
     assert_eq!(world.accepted(bo, &text).stage, PairingStage::Comparing);
 }
@@ -491,7 +493,7 @@ fn boxes_follow_our_markets_and_no_profile_makes_us_contact_another() {
 
     world.add_market(bo, "two");
     world.settle();
-    world.done(ana, Markets::Remove(url("one")));
+    world.done(ana, ManageMarkets::Remove(url("one")));
     world.run_for(MINUTE);
     assert!(
         world
@@ -519,7 +521,7 @@ fn a_box_serves_only_whom_it_is_for() {
         cy,
         command::Confirm {
             id: view.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.settle();
@@ -527,13 +529,13 @@ fn a_box_serves_only_whom_it_is_for() {
         [Channel::Pair, Channel::Session].map(|channel| first_request(&world, cy, channel));
     let (other, _) = world.invitation(ana);
     let [of_bo, of_cy] =
-        [bo, cy].map(|peer| Serves::Peer(world.relationship_with(ana, peer).unwrap()));
+        [bo, cy].map(|peer| BoxAudience::Peer(world.relationship_with(ana, peer).unwrap()));
 
     for (serves, channel, request, is_answered) in [
         (of_cy, Channel::Session, &hello, true),
         (of_bo, Channel::Session, &hello, false),
-        (Serves::Invitation(used), Channel::Pair, &first, true),
-        (Serves::Invitation(other), Channel::Pair, &first, false),
+        (BoxAudience::Invitation(used), Channel::Pair, &first, true),
+        (BoxAudience::Invitation(other), Channel::Pair, &first, false),
         (of_bo, Channel::Pair, &first, false),
     ] {
         let place = box_for(&world, ana, serves);
@@ -557,7 +559,7 @@ fn a_market_that_fails_every_request_is_never_the_peers_no() {
         bo,
         command::Confirm {
             id: view.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.run_for(5 * MINUTE);
@@ -625,7 +627,7 @@ fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five
             shop,
             command::AddCode {
                 ask: None,
-                at: command::CodeAt::Here,
+                at: command::CodeAddresses::Here,
                 app: None,
             },
         )
@@ -639,7 +641,7 @@ fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five
                     ana,
                     command::Confirm {
                         id: view.id,
-                        words: WordsAre::Different,
+                        words: WordsComparison::Different,
                     },
                 )
                 .is_ok()
@@ -660,7 +662,7 @@ fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
             shop,
             command::AddCode {
                 ask: None,
-                at: command::CodeAt::Here,
+                at: command::CodeAddresses::Here,
                 app: None,
             },
         )
@@ -675,7 +677,7 @@ fn a_counter_takes_more_where_its_markets_allow_more_but_not_without_end() {
                         ana,
                         command::Confirm {
                             id: view.id,
-                            words: WordsAre::Different,
+                            words: WordsComparison::Different,
                         },
                     )
                     .is_ok()

@@ -11,14 +11,14 @@ use allod_protocol::{
     },
     operations::view,
     peer::{
-        domain::{self, Checked, Found, Listed, Ours},
-        markets::Markets,
-        pairing::{code::ReplaceCodes, entrances::ListCounter},
+        domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
+        markets::ManageMarkets,
+        pairing::{code::ReplaceCodes, invitation_boxes::ListCounterBoxes},
         platform::Platform,
-        reach::FollowMarkets,
+        routes::FollowMarkets,
     },
-    sharing::lost_boxes::{GiveUpMarket, LostBoxes, RemovedMarkets},
-    step::command::{self, Delivery, Direction, GrantState, Hindrance, NodeKind, PeerState},
+    sharing::lost_boxes::{GiveUpMarket, ListLostBoxes, RemovedMarkets},
+    step::command::{self, Delivery, DeliveryObstacle, Direction, GrantState, NodeKind, PeerState},
 };
 use allod_sim::{World, disk::SimDisk, market::url, network::NodeId, node::Reach, story::all};
 
@@ -32,9 +32,9 @@ const A_WHILE: Duration = Duration::from_secs(800);
 /// A phone that has lent its city to a shop, which it reaches only through the market `one`.
 fn phone_and_shop(seed: u64) -> (World, NodeId, NodeId, String) {
     let mut world = World::seeded(seed);
-    let shop = world.node("shop", NodeKind::Vendor, Reach::Private);
+    let shop = world.node("shop", NodeKind::Company, Reach::Private);
     world.add_market(shop, "one");
-    world.done(shop, Ours::Prove("shop.example".to_owned()));
+    world.done(shop, ManageDomain::Prove("shop.example".to_owned()));
     let alice = phone(&mut world, "alice");
     world.start(alice);
 
@@ -82,7 +82,7 @@ fn take_back_everything(world: &mut World, node: NodeId) -> Delivery {
 fn states(world: &mut World, node: NodeId, peer: &str) -> Vec<(String, MessageState)> {
     let page = world.done(
         node,
-        threads::Show {
+        threads::ShowThread {
             peer: peer.to_owned(),
             before: None,
             limit: 100,
@@ -99,7 +99,7 @@ fn states(world: &mut World, node: NodeId, peer: &str) -> Vec<(String, MessageSt
 fn write(world: &mut World, node: NodeId, peer: &str, text: &str) {
     world.done(
         node,
-        threads::Write {
+        threads::WriteMessage {
             peer: peer.to_owned(),
             text: text.to_owned(),
         },
@@ -141,7 +141,7 @@ fn a_paused_peer_confirms_nothing_and_the_real_shop_still_gets_the_revocation() 
     let (mut world, alice, shop, grant) = phone_and_shop(7_501);
     let stolen = backup(&world, shop);
     world.stop(shop);
-    let thief = restored_as(&mut world, "thief", NodeKind::Vendor, stolen);
+    let thief = restored_as(&mut world, "thief", NodeKind::Company, stolen);
     assert_eq!(world.peer(alice, shop).doubts[0].id, "doubt-paused");
 
     let (_, told) = world
@@ -153,12 +153,12 @@ fn a_paused_peer_confirms_nothing_and_the_real_shop_still_gets_the_revocation() 
         )
         .unwrap();
     assert_eq!(
-        (told[0].state, told[0].because),
-        (Delivery::Kept, Some(Hindrance::Paused))
+        (told[0].state, told[0].obstacle),
+        (Delivery::Kept, Some(DeliveryObstacle::Paused))
     );
     world.run_for(A_WHILE);
     assert_eq!(status(&mut world, alice, &grant), Delivery::Kept);
-    assert!(world.peer(alice, shop).untold.is_some());
+    assert!(world.peer(alice, shop).undelivered_revocations.is_some());
 
     world.stop(alice);
     world.stop(thief);
@@ -176,7 +176,7 @@ fn a_shop_that_is_reached_only_through_a_market_contests_its_thief() {
     let (mut world, alice, shop, _) = phone_and_shop(7_502);
     let stolen = backup(&world, shop);
     world.stop(shop);
-    restored_as(&mut world, "thief", NodeKind::Vendor, stolen);
+    restored_as(&mut world, "thief", NodeKind::Company, stolen);
     world.start(shop);
     world.run_for(Duration::from_secs(2 * 3_600));
     assert_eq!(world.peer(alice, shop).state, PeerState::Frozen);
@@ -214,7 +214,7 @@ fn a_restored_person_pauses_a_shop_that_does_not_show_its_live_key() {
     world.stop(alice);
     world.restore(alice, hers);
     world.start(alice);
-    let thief = restored_as(&mut world, "thief", NodeKind::Vendor, stolen);
+    let thief = restored_as(&mut world, "thief", NodeKind::Company, stolen);
     world.done(
         thief,
         command::Resume {
@@ -241,19 +241,19 @@ fn her_new_device_takes_back_everything_while_the_stolen_one_is_connected() {
         "doubt-we-are-connected"
     );
 
-    assert_eq!(world.peer(device, shop).all_taken_back, None);
+    assert_eq!(world.peer(device, shop).all_revoked_at, None);
     assert_eq!(
         take_back_everything(&mut world, device),
         Delivery::Delivered
     );
-    assert!(world.peer(device, shop).all_taken_back.is_some());
+    assert!(world.peer(device, shop).all_revoked_at.is_some());
     world.run_for(A_WHILE);
     assert_eq!(
         [CITY, PHONE].map(|path| world.refused(shop, alice, path)),
         [Code::Revoked; 2]
     );
     assert_eq!(status(&mut world, device, &known), Delivery::Confirmed);
-    assert_eq!(world.peer(device, shop).untold, None);
+    assert_eq!(world.peer(device, shop).undelivered_revocations, None);
 
     for grant in [known, unknown] {
         assert_eq!(
@@ -460,10 +460,10 @@ fn each_stage_of_a_loan_and_of_its_end_follows_the_evidence() {
         )
         .unwrap();
     assert_eq!(
-        (told[0].state, told[0].because),
-        (Delivery::Queued, Some(Hindrance::Market))
+        (told[0].state, told[0].obstacle),
+        (Delivery::Queued, Some(DeliveryObstacle::Market))
     );
-    let untold = world.peer(alice, shop).untold.unwrap();
+    let untold = world.peer(alice, shop).undelivered_revocations.unwrap();
     assert!(untold.is_market_failing && untold.delivery == Delivery::Queued);
 
     world.set_market_down("one", false);
@@ -477,7 +477,7 @@ fn a_shop_whose_market_lost_its_boxes_names_who_may_have_taken_back() {
     let lost = |world: &mut World| {
         world.done(
             shop,
-            LostBoxes {
+            ListLostBoxes {
                 after: None,
                 limit: 10,
             },
@@ -510,7 +510,7 @@ fn a_shop_names_who_lends_through_a_removed_market_that_has_ended() {
     world.stop(alice);
     world.set_market_down("one", true);
     world.add_market(shop, "two");
-    world.done(shop, Markets::Remove(url("one")));
+    world.done(shop, ManageMarkets::Remove(url("one")));
     assert_eq!(world.done(shop, RemovedMarkets), [url("one")]);
 
     assert_eq!(
@@ -538,7 +538,7 @@ fn a_shop_reads_the_box_at_a_market_that_it_removed_while_the_loan_runs() {
     let (mut world, alice, shop, grant) = phone_and_shop(7_510);
     world.stop(alice);
     world.add_market(shop, "two");
-    world.done(shop, Markets::Remove(url("one")));
+    world.done(shop, ManageMarkets::Remove(url("one")));
     world.run_for(A_WHILE);
     world.stop(shop);
 
@@ -563,21 +563,21 @@ fn a_market_that_only_the_shops_site_names_takes_one_tap() {
     world.stop(alice);
     world.set_market_down("one", true);
     world.add_market(shop, "two");
-    let counter = world.done(shop, ListCounter);
+    let counter = world.done(shop, ListCounterBoxes);
 
     world.start(alice);
     world.revoke(alice, &grant);
     let check = world
-        .done(alice, domain::Due(Some("shop".to_owned())))
+        .done(alice, domain::NextCheck(Some("shop".to_owned())))
         .unwrap();
     world.done(
         alice,
-        Checked(
+        RecordCheck(
             check,
-            Found::Named,
-            Listed {
+            CheckResult::Named,
+            ListedAddresses {
                 counter,
-                ..Listed::default()
+                ..ListedAddresses::default()
             },
         ),
     );
@@ -660,7 +660,7 @@ fn an_older_copy_of_her_home_takes_back_and_hears_that_it_is_confirmed() {
         world.grant_of(shop, &grant).state,
         command::GrantState::Revoked
     );
-    let listing = view::Grants {
+    let listing = view::ListGrants {
         direction: Some(Direction::Given),
         peer: None,
         page: all(),

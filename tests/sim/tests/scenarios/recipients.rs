@@ -6,7 +6,7 @@ use std::time::Duration;
 use allod_protocol::{
     exchanges::{
         offers,
-        rules::{Add, Rule},
+        rules::{AddRule, Rule},
         wishes,
     },
     model::{market::Category, purpose::Purpose, refusal::Refusal},
@@ -14,15 +14,15 @@ use allod_protocol::{
     sharing::{
         agreement,
         ask::Ask,
-        ask_everybody::Count,
+        ask_everybody::CountPage,
         grant::hex,
-        recipients::OurRecipients,
+        recipients::RecipientsTask,
         terms::{
             Propose, Reply, Response,
-            receipt::{Issue, statement},
+            receipt::{IssueReceipt, statement},
         },
     },
-    step::command::{self, AskState, Asking, Mode, ReadPeople, Recipient, Usage},
+    step::command::{self, AskState, Mode, PairingAsk, ReadPeople, Recipient, Usage},
 };
 use allod_sim::{World, evil::Evil, network::NodeId, trade};
 
@@ -67,7 +67,7 @@ impl Wine {
             gets.iter().map(|one| one.parse().unwrap()).collect(),
         );
         self.world
-            .outcome(self.shop, OurRecipients::Add(delivery(), new))
+            .outcome(self.shop, RecipientsTask::Add(delivery(), new))
             .map(drop)
             .map_err(|refusal| refusal.id())
     }
@@ -108,7 +108,7 @@ impl Wine {
 
         let records = read
             .into_iter()
-            .flat_map(|person| person.loans)
+            .flat_map(|person| person.grants)
             .flat_map(|loan| loan.records);
         let fields = Vec::from_iter(
             records
@@ -132,7 +132,7 @@ fn a_recipient_gets_its_own_fields_of_running_loans_and_no_others() {
     let grant = wine.lends(&[]);
     assert_eq!(
         wine.world.grant_of(wine.shop, &grant).agreement,
-        hex(&agreement::with_recipients())
+        hex(&agreement::with_recipients_hash())
     );
     wine.world.grant(wine.ana, wine.shop, ALL);
     wine.adds("Poste", "poste.example", &[NAME]).unwrap();
@@ -161,7 +161,7 @@ fn only_what_she_lends_is_named_and_only_until_its_end() {
     let grant = wine.lends(&[EMAIL]);
     assert_eq!(
         wine.world.grant_of(wine.shop, &grant).agreement,
-        hex(&agreement::built_in())
+        hex(&agreement::built_in_hash())
     );
     assert!(wine.passes("DPD").is_empty());
 
@@ -193,7 +193,7 @@ fn a_lender_whose_program_skips_the_extra_allows_nobody() {
     Evil::takes_over(&mut wine.world, wine.ana, wine.shop).changes(&mut wine.world, |tx, shop| {
         Ask {
             recipients: Vec::new(),
-            ..Ask::with(tx, shop.id).unwrap().remove(0)
+            ..Ask::load_all_with(tx, shop.id).unwrap().remove(0)
         }
         .save(tx);
     });
@@ -299,7 +299,7 @@ fn no_rule_lends_to_a_recipient_that_she_never_accepted() {
     wine.lends(&[]);
     wine.world.done(
         wine.ana,
-        Add(Rule {
+        AddRule(Rule {
             lends: true,
             peer: Some("shop".to_owned()),
             ..Rule::default()
@@ -340,7 +340,7 @@ fn both_sign_the_recipients_of_a_loan_under_signed_terms() {
         terms: "SD-BASE-DP".into(),
         until: None,
     };
-    let id = wine.world.done(wine.ana, terms).proposal.shown.long();
+    let id = wine.world.done(wine.ana, terms).proposal.shown_id.long();
     wine.world.done(
         wine.shop,
         Reply {
@@ -351,10 +351,10 @@ fn both_sign_the_recipients_of_a_loan_under_signed_terms() {
     let grant = wine.lends(&[]);
 
     for node in [wine.ana, wine.shop] {
-        let receipt = wine.world.done(node, Issue(grant.clone()));
+        let receipt = wine.world.done(node, IssueReceipt(grant.clone()));
         assert!(receipt.signatures.iter().all(Option::is_some));
         assert!(
-            statement(&receipt.loan, &receipt.recipients)
+            statement(&receipt.grant, &receipt.recipients)
                 .ends_with("\nrecipient dpd.example 1,2 DPD")
         );
     }
@@ -364,19 +364,19 @@ fn both_sign_the_recipients_of_a_loan_under_signed_terms() {
 fn everybody_is_asked_again_for_a_new_recipient() {
     let mut wine = Wine::opens(53_608);
     wine.lends(&[]);
-    let question = Asking {
+    let question = PairingAsk {
         required: vec![NAME.parse().unwrap()],
         optional: Vec::new(),
         purpose: delivery(),
         reason: None,
         benefit: None,
         until: None,
-        lasts: None,
+        duration: None,
         mode: Mode::Follow,
         terms: None,
     };
 
-    let count = Count {
+    let count = CountPage {
         question,
         tally: Default::default(),
         after: None,
@@ -392,7 +392,7 @@ fn a_chosen_offer_is_followed_by_a_request_that_names_the_recipient() {
     let until = wine.world.wall(wine.shop).after(600 * MINUTE);
     wine.world.done(
         wine.shop,
-        offers::Publish(trade::offer("Case", &[NAME, EMAIL], until)),
+        offers::PublishOffer(trade::offer("Case", &[NAME, EMAIL], until)),
     );
     wine.world.done(
         wine.ana,

@@ -23,7 +23,7 @@ fn cells(world: &World, node: NodeId) -> usize {
         .disk
         .rows()
         .keys()
-        .filter(|key| Table::of(key) == Some(Table::Cells))
+        .filter(|key| Table::from_key(key) == Some(Table::Cells))
         .count()
 }
 

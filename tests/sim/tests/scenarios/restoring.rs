@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::{Code, Refusal},
-    step::command::{self, AskState, Command, Direction, GrantState, Mode, PeerState, Purge},
+    step::command::{self, AskState, Command, Direction, GrantState, Mode, PeerState, PurgeState},
 };
 use allod_sim::{World, disk::SimDisk, network::NodeId, story::Terms};
 
@@ -92,8 +92,8 @@ fn what_was_taken_back_after_the_backup_stays_taken_back() {
     world.put_back(alice, backup);
     world.settle();
     assert_eq!(world.grant_of(alice, &first).state, GrantState::Revoked);
-    assert_eq!(world.grant_of(alice, &first).purge, Purge::Confirmed);
-    assert_eq!(world.grant_of(alice, &both).taken_back.len(), 1);
+    assert_eq!(world.grant_of(alice, &first).purge, PurgeState::Confirmed);
+    assert_eq!(world.grant_of(alice, &both).revoked_selectors.len(), 1);
 
     world.resume(alice, shop);
     world.believe(shop, alice);
@@ -157,7 +157,7 @@ fn revoking_works_before_the_peer_was_heard_and_while_suspended() {
         world.run_for(Duration::from_secs(400));
         assert_eq!(
             world.grant_of(alice, &grant).purge,
-            Purge::Confirmed,
+            PurgeState::Confirmed,
             "heard {heard}"
         );
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
@@ -272,7 +272,7 @@ fn what_is_lent_to_one_that_was_put_back_is_not_read_before_its_owner_was_heard(
     let backup = backup(&world, shop);
     world.revoke(alice, &once);
     world.settle();
-    assert_eq!(world.grant_of(alice, &once).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &once).purge, PurgeState::Confirmed);
 
     world.stop(alice);
     world.put_back(shop, backup);
@@ -405,7 +405,7 @@ fn the_home_that_was_lost_is_refused_if_it_comes_back() {
     world.stop(alice);
 
     // A thief starts the old machine, when it is too late to contest the restore.
-    world.run_for(allod_protocol::model::limits::FORMER_KEYS_KEPT);
+    world.run_for(allod_protocol::model::limits::FORMER_KEYS_RETENTION);
     let restored = std::mem::replace(&mut world.nodes[alice.0].disk, lost);
     world.start(alice);
     world.set(alice, "contact/me/city", "Nowhere");

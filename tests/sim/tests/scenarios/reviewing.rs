@@ -3,15 +3,15 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    exchanges::rights::{Right, Step},
+    exchanges::rights::{RequestStep, Right},
     model::{purpose::Purpose, refusal::Refusal},
     operations::review::{ALL, Approve, GIFTS, List, SYSTEMS},
     peer::{pairing::code::RemoveCode, relationship::Relationship},
     sharing::{
         api_keys::{RemoveKey, Scope, SecretHash, UseKey},
-        systems::{AddKey, Bells},
+        systems::{AddKey, ListDueWebhooks},
     },
-    step::command::{self, PairingStage, PeerState, PersonView, Purge, ReadPeople, Usage},
+    step::command::{self, PairingStage, PeerState, PersonView, PurgeState, ReadPeople, Usage},
 };
 use allod_sim::{
     World,
@@ -68,7 +68,7 @@ fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
     let shop = world.vendor("shop");
     let ana = world.person("ana");
     let [kept, removed] = ["kept", "removed"].map(|name| {
-        let hash = SecretHash::of(name.as_bytes());
+        let hash = SecretHash::from_secret(name.as_bytes());
         let key = AddKey {
             name: name.to_owned(),
             scopes: vec![Scope::Feed],
@@ -82,7 +82,7 @@ fn keys_and_codes_of_a_backup_are_off_until_each_is_approved() {
         shop,
         command::AddCode {
             ask: None,
-            at: command::CodeAt::Here,
+            at: command::CodeAddresses::Here,
             app: None,
         },
     );
@@ -140,21 +140,21 @@ fn a_restored_company_confirms_no_purge_until_it_has_said_which_systems_keep_cop
     world.start(shop);
     world.revoke(alice, &grant);
     world.run_for(Duration::from_secs(4 * 86_400));
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Awaited);
     let request = answering::ask(&mut world, alice, "shop", Right::Access, &[]);
-    let answer = answering::answer(request, Step::Done, &[]);
+    let answer = answering::answer(request, RequestStep::Done, &[]);
     assert_eq!(
         world.outcome(shop, answer).unwrap_err(),
         Refusal::SystemsUnreviewed {}
     );
     assert_eq!(
-        world.outcome(shop, Bells).unwrap_err(),
+        world.outcome(shop, ListDueWebhooks).unwrap_err(),
         Refusal::SystemsUnreviewed {}
     );
     world.done(shop, Approve(SYSTEMS.to_owned()));
-    world.done(shop, Bells);
+    world.done(shop, ListDueWebhooks);
     world.run_for(Duration::from_secs(900));
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 }
 
 #[test]
@@ -283,14 +283,14 @@ fn a_paused_customer_shows_which_loans_still_stand_and_no_value() {
     let read = |world: &mut World| {
         let people = Vec::from_iter(
             world
-                .inspect(shop, |tx| Relationship::all(tx).unwrap())
+                .inspect(shop, |tx| Relationship::load_all(tx).unwrap())
                 .iter()
                 .map(|one| one.id),
         );
         let PersonView {
             is_paused,
             withheld,
-            loans,
+            grants: loans,
             ..
         } = world
             .done(
@@ -298,7 +298,7 @@ fn a_paused_customer_shows_which_loans_still_stand_and_no_value() {
                 ReadPeople {
                     people,
                     purposes: None,
-                    usage: Usage::Kept,
+                    usage: Usage::Retained,
                 },
             )
             .remove(0);
@@ -347,7 +347,7 @@ fn a_system_may_not_keep_a_paused_loan_from_which_a_value_was_removed() {
 
     let people = Vec::from_iter(
         world
-            .inspect(shop, |tx| Relationship::all(tx).unwrap())
+            .inspect(shop, |tx| Relationship::load_all(tx).unwrap())
             .iter()
             .map(|one| one.id),
     );
@@ -357,7 +357,7 @@ fn a_system_may_not_keep_a_paused_loan_from_which_a_value_was_removed() {
             ReadPeople {
                 people,
                 purposes: None,
-                usage: Usage::Kept,
+                usage: Usage::Retained,
             },
         )
         .remove(0);

@@ -8,7 +8,7 @@ use allod_protocol::{
     model::refusal::{Code, Refusal},
     operations::view,
     step::{
-        command::{self, Command, Delivery, Direction, GrantState, Mode, PeerState, Purge},
+        command::{self, Command, Delivery, Direction, GrantState, Mode, PeerState, PurgeState},
         table::Table,
     },
     wire::body::Purged,
@@ -26,7 +26,7 @@ fn rows(world: &World, node: NodeId, table: Table) -> usize {
         .disk
         .rows()
         .keys()
-        .filter(|key| Table::of(key) == Some(table))
+        .filter(|key| Table::from_key(key) == Some(table))
         .count()
 }
 
@@ -47,7 +47,7 @@ fn one_of_two_fields_is_taken_back_and_the_other_stays_and_follows() {
         Code::Revoked
     );
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 
     world.set(alice, "contact/me/city", "Lyon");
     world.settle();
@@ -106,7 +106,7 @@ fn a_revocation_while_the_vendor_is_away_is_durable_and_reaches_it_when_it_is_ba
             },
         )
         .unwrap();
-    assert_eq!(revoked.purge, Purge::Awaited);
+    assert_eq!(revoked.purge, PurgeState::Awaited);
     assert_eq!(told[0].state, Delivery::Queued);
 
     world.set(alice, "contact/me/city", "Marseille");
@@ -120,7 +120,7 @@ fn a_revocation_while_the_vendor_is_away_is_durable_and_reaches_it_when_it_is_ba
     assert_eq!(world.known_to(shop, "contact/me/city"), ["Paris"]);
 
     let view = world.grant_of(alice, &grant);
-    assert_eq!(view.purge, Purge::Confirmed);
+    assert_eq!(view.purge, PurgeState::Confirmed);
     assert!(view.purged_at.is_some());
 }
 
@@ -143,7 +143,7 @@ fn a_revocation_reaches_a_vendor_that_is_there_and_the_purge_is_confirmed() {
     assert!(revoked.revoked[0].delivered_through >= 1);
 
     world.settle();
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
     assert_eq!(rows(&world, shop, Table::Cells), 0);
     assert_eq!(rows(&world, shop, Table::FieldKeys), 0);
@@ -174,7 +174,7 @@ fn a_large_column_that_is_revoked_is_purged_in_steps() {
     world.settle();
     assert_eq!(rows(&world, bank, Table::Cells), 0);
     assert_eq!(rows(&world, bank, Table::Jobs), 0);
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 }
 
 #[test]
@@ -279,10 +279,10 @@ fn forgetting_takes_back_all_that_was_lent_drops_all_that_was_held_and_both_side
         Code::Conflict
     );
 
-    let written = world.peer(alice, shop).mine_seq;
+    let written = world.peer(alice, shop).our_sequence;
     world.run_for(Duration::from_secs(31 * 86_400));
     assert_eq!(
-        world.peer(alice, shop).mine_seq,
+        world.peer(alice, shop).our_sequence,
         written,
         "there are no keys to be changed any more"
     );
@@ -363,7 +363,7 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
         );
         let taken = ["contact/me/city", "transaction/*/amount"];
         world.revoke_fields(alice, shop, &taken);
-        let revoked = world.peer(alice, shop).mine_seq;
+        let revoked = world.peer(alice, shop).our_sequence;
         world.start(shop);
         world.run_for(Duration::from_secs(400));
 
@@ -379,7 +379,7 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
         assert_eq!(world.text(shop, alice, "contact/me/street"), "old");
         // Not even to a shop that would look at it: no entry of Alice's after the first of that
         // step speaks of them.
-        let query = view::Log {
+        let query = view::ListEntries {
             peer: Some("shop".to_owned()),
             since: None,
             page: all(),
@@ -466,7 +466,7 @@ fn what_a_clock_that_leapt_ended_can_be_taken_back_until_its_holder_dropped_it()
         world.run_for(Duration::from_secs(60));
         assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
         assert_eq!(rows(&world, shop, Table::Cells), 0);
-        assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+        assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 
         let again = world
             .outcome(alice, command::RevokeGrant { grant })
@@ -503,7 +503,7 @@ fn a_field_is_taken_back_in_the_moment_before_a_leapt_clock_ends_its_grant() {
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(
-        world.grant_of(alice, &grant).taken_back,
+        world.grant_of(alice, &grant).revoked_selectors,
         ["contact/me/street".parse().unwrap()]
     );
     assert!(world.known_to(shop, "contact/me/street").is_empty());
@@ -659,7 +659,7 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
     let dropped = world.grant_on(alice, shop, ["contact/me/city"], terms());
     world.settle();
     world.run_for(Duration::from_secs(600));
-    assert_eq!(world.grant_of(alice, &dropped).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &dropped).purge, PurgeState::Confirmed);
 
     let over = world
         .outcome(
@@ -691,7 +691,7 @@ fn what_ended_in_its_time_can_be_taken_back_until_its_holder_dropped_it_too() {
     world.start(shop);
     world.run_for(Duration::from_secs(400));
     assert_eq!(world.grant_of(shop, &grant).state, GrantState::Revoked);
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Confirmed);
 }
 
 /// Two vendors that can be dialled, and neither of which dials without a reason.
@@ -715,20 +715,20 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
         world.cut(shop, bank);
         let path = "contact/me/city";
         let command = match way {
-            "whole" => command::RevokeGrant { grant }.erase(),
+            "whole" => command::RevokeGrant { grant }.into_any(),
             "field" => command::RevokePeer {
                 peer: "bank".to_owned(),
                 selectors: vec![path.parse().unwrap()],
             }
-            .erase(),
+            .into_any(),
             "remove" => command::Remove {
                 path: path.parse().unwrap(),
             }
-            .erase(),
+            .into_any(),
             _ => command::Forget {
                 peer: "bank".to_owned(),
             }
-            .erase(),
+            .into_any(),
         };
         world.give_any(shop, command);
 
@@ -749,7 +749,7 @@ fn what_a_crash_cut_off_while_the_session_lived_is_told_after_the_next_start() {
             0
         };
         assert_eq!(rows(&world, bank, Table::Cells), left, "{way}");
-        assert_eq!(rows(&world, shop, Table::Waiting), 0, "{way}");
+        assert_eq!(rows(&world, shop, Table::PeersToDial), 0, "{way}");
     }
 }
 
@@ -774,7 +774,7 @@ fn a_second_crash_at_any_boundary_of_the_telling_delays_it_and_no_more() {
         assert_eq!(rows(&world, bank, Table::Cells), 0, "boundary {boundary}");
         assert_eq!(
             world.grant_of(shop, &grant).purge,
-            Purge::Confirmed,
+            PurgeState::Confirmed,
             "boundary {boundary}"
         );
 
@@ -824,7 +824,7 @@ fn a_removal_that_had_to_wait_is_told_after_a_crash_too() {
             1,
             "the bank was away: {was_away}"
         );
-        assert_eq!(rows(&world, shop, Table::Waiting), 0);
+        assert_eq!(rows(&world, shop, Table::PeersToDial), 0);
     }
 }
 
@@ -852,7 +852,7 @@ fn a_person_stays_on_the_waiting_list_until_she_has_a_removal() {
     assert_eq!(
         (
             rows(&world, alice, Table::Cells),
-            rows(&world, shop, Table::Waiting)
+            rows(&world, shop, Table::PeersToDial)
         ),
         (2, 1)
     );
@@ -862,7 +862,7 @@ fn a_person_stays_on_the_waiting_list_until_she_has_a_removal() {
     assert_eq!(
         (
             rows(&world, alice, Table::Cells),
-            rows(&world, shop, Table::Waiting)
+            rows(&world, shop, Table::PeersToDial)
         ),
         (1, 0)
     );
@@ -883,9 +883,9 @@ fn a_purge_is_confirmed_once_all_that_was_taken_back_was_dropped() {
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     world.revoke_fields(alice, shop, &paths[..2]);
     for (selectors, purge) in [
-        (vec![0], Purge::Awaited),
-        (vec![9], Purge::Awaited),
-        (vec![1], Purge::Confirmed),
+        (vec![0], PurgeState::Awaited),
+        (vec![9], PurgeState::Awaited),
+        (vec![1], PurgeState::Confirmed),
     ] {
         let said = evil.tells(
             &mut world,
@@ -1101,7 +1101,7 @@ fn taking_back_names_what_is_taken_back_and_a_refusal_the_last_time() {
 
     let refused = world.read(shop, alice, "contact/me/phone").unwrap_err();
     assert!(
-        matches!(refused, Refusal::TakenBack { at, .. } if Some(at) == last),
+        matches!(refused, Refusal::GrantRevoked { at, .. } if Some(at) == last),
         "{refused:?}, not {last:?}"
     );
 }
@@ -1212,7 +1212,10 @@ fn what_ended_in_its_time_is_called_purged_once_all_of_it_was_dropped() {
     world.run_for(Duration::from_secs(61));
     let mut evil = Evil::takes_over(&mut world, shop, alice);
 
-    for (selectors, purge) in [(vec![0], Purge::Awaited), (vec![1], Purge::Confirmed)] {
+    for (selectors, purge) in [
+        (vec![0], PurgeState::Awaited),
+        (vec![1], PurgeState::Confirmed),
+    ] {
         let said = evil.tells(
             &mut world,
             &Body::Purged(Purged::Selectors { grant, selectors }),

@@ -6,13 +6,13 @@ use std::time::Duration;
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::rights::{
-        Answered, Explanation, List, New, OPEN_MAX, Reply, RequestId, Requested, Right, Show,
-        State, Step, View,
+        Answered, Explanation, ListRequests, OPEN_MAX, Reply, RequestId, RequestState, RequestStep,
+        RequestView, Requested, Right, SendRequest, ShowRequest,
     },
     model::{refusal::Refusal, time::Timestamp, value::Moment},
     peer::{log, relationship::Relationship},
     step::command::PeerState,
-    wire::{body::Acknowledged, header::Head},
+    wire::{body::Acknowledged, header::LogHead},
 };
 use allod_sim::{World, evil::Evil, network::NodeId, story::all};
 
@@ -30,8 +30,8 @@ pub fn paired(seed: u64) -> (World, NodeId, NodeId) {
     (world, alice, shop)
 }
 
-fn erase(peer: &str) -> New {
-    New {
+fn erase(peer: &str) -> SendRequest {
+    SendRequest {
         peer: peer.to_owned(),
         right: Right::Erase,
         paths: vec!["contact/me".to_owned()],
@@ -40,12 +40,21 @@ fn erase(peer: &str) -> New {
 }
 
 fn ask(world: &mut World, alice: NodeId) -> RequestId {
-    let id = world.outcome(alice, erase("shop")).unwrap().request.shown;
+    let id = world
+        .outcome(alice, erase("shop"))
+        .unwrap()
+        .request
+        .shown_id;
     world.settle();
     id
 }
 
-fn reply(world: &mut World, node: NodeId, id: RequestId, step: Step) -> Result<State, Refusal> {
+fn reply(
+    world: &mut World,
+    node: NodeId,
+    id: RequestId,
+    step: RequestStep,
+) -> Result<RequestState, Refusal> {
     let explanation = Explanation {
         ground: "bills".to_owned(),
         ..Explanation::default()
@@ -62,12 +71,12 @@ fn reply(world: &mut World, node: NodeId, id: RequestId, step: Step) -> Result<S
         .map(|view| view.state)
 }
 
-pub fn show(world: &mut World, node: NodeId, id: RequestId) -> View {
-    world.outcome(node, Show(id.long())).unwrap()
+pub fn show(world: &mut World, node: NodeId, id: RequestId) -> RequestView {
+    world.outcome(node, ShowRequest(id.long())).unwrap()
 }
 
 #[track_caller]
-fn expect(world: &mut World, nodes: &[NodeId], id: RequestId, state: State, last_day: &str) {
+fn expect(world: &mut World, nodes: &[NodeId], id: RequestId, state: RequestState, last_day: &str) {
     for node in nodes {
         let view = show(world, *node, id);
         let due = Moment::from_micros(view.request.answer_due().as_millis().cast_signed() * 1_000)
@@ -94,7 +103,7 @@ pub fn restore(world: &mut World, node: NodeId, backup: allod_sim::disk::SimDisk
     world.run_for(A_WHILE);
 }
 
-fn step(request: RequestId, step: Step, at: Timestamp) -> Body {
+fn step(request: RequestId, step: RequestStep, at: Timestamp) -> Body {
     Body::RightAnswered(Answered {
         request,
         step,
@@ -122,12 +131,24 @@ fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
     let (mut world, alice, shop) = paired(1_801);
     world.stop(shop);
     let id = ask(&mut world, alice);
-    expect(&mut world, &[alice], id, State::Waiting, "2026-12-24");
+    expect(
+        &mut world,
+        &[alice],
+        id,
+        RequestState::Waiting,
+        "2026-12-24",
+    );
     both_are_off(&mut world, [shop, alice], 6);
-    expect(&mut world, &[alice, shop], id, State::Waiting, "2026-12-30");
+    expect(
+        &mut world,
+        &[alice, shop],
+        id,
+        RequestState::Waiting,
+        "2026-12-30",
+    );
     let unexplained = Reply {
         request: id.long(),
-        step: Step::Extended,
+        step: RequestStep::Extended,
         explanation: Explanation::default(),
     };
     assert_eq!(
@@ -135,25 +156,31 @@ fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
         Refusal::NeedsGround {}
     );
 
-    reply(&mut world, shop, id, Step::Extended).unwrap();
+    reply(&mut world, shop, id, RequestStep::Extended).unwrap();
     expect(
         &mut world,
         &[alice, shop],
         id,
-        State::Extended,
+        RequestState::Extended,
         "2027-03-01",
     );
     assert!(matches!(
-        reply(&mut world, shop, id, Step::Extended),
+        reply(&mut world, shop, id, RequestStep::Extended),
         Err(Refusal::CannotExtend { .. })
     ));
     assert!(matches!(
-        reply(&mut world, alice, id, Step::Done),
+        reply(&mut world, alice, id, RequestStep::Done),
         Err(Refusal::OtherSidesStep { .. })
     ));
 
-    reply(&mut world, shop, id, Step::Partly).unwrap();
-    expect(&mut world, &[alice, shop], id, State::Partly, "2027-03-01");
+    reply(&mut world, shop, id, RequestStep::Partly).unwrap();
+    expect(
+        &mut world,
+        &[alice, shop],
+        id,
+        RequestState::Partly,
+        "2027-03-01",
+    );
     assert_eq!(
         show(&mut world, alice, id)
             .request
@@ -164,7 +191,7 @@ fn the_month_runs_from_the_receipt_and_can_be_extended_once() {
         "bills"
     );
     assert!(matches!(
-        reply(&mut world, shop, id, Step::Done),
+        reply(&mut world, shop, id, RequestStep::Done),
         Err(Refusal::CaseIsOver { .. })
     ));
 }
@@ -178,10 +205,22 @@ fn the_deadline_survives_restarts_and_a_restore_of_each_side() {
     both_are_off(&mut world, [shop, alice], 10);
     restore(&mut world, shop, before_the_request);
     restore(&mut world, alice, hers);
-    expect(&mut world, &[alice, shop], id, State::Waiting, "2026-12-24");
+    expect(
+        &mut world,
+        &[alice, shop],
+        id,
+        RequestState::Waiting,
+        "2026-12-24",
+    );
     both_are_off(&mut world, [shop, alice], 21);
     both_are_off(&mut world, [shop, alice], 1);
-    expect(&mut world, &[alice, shop], id, State::Overdue, "2026-12-24");
+    expect(
+        &mut world,
+        &[alice, shop],
+        id,
+        RequestState::Overdue,
+        "2026-12-24",
+    );
 
     let alarms: Vec<NodeId> = world
         .happened
@@ -194,11 +233,11 @@ fn the_deadline_survives_restarts_and_a_restore_of_each_side() {
         "each side is told once: {alarms:?}"
     );
     assert!(matches!(
-        reply(&mut world, shop, id, Step::Extended),
+        reply(&mut world, shop, id, RequestStep::Extended),
         Err(Refusal::CannotExtend { .. })
     ));
-    reply(&mut world, shop, id, Step::Done).unwrap();
-    assert_eq!(show(&mut world, alice, id).state, State::Answered);
+    reply(&mut world, shop, id, RequestStep::Done).unwrap();
+    assert_eq!(show(&mut world, alice, id).state, RequestState::Answered);
 }
 
 #[test]
@@ -208,15 +247,15 @@ fn a_restored_side_learns_the_steps_that_it_lost() {
         let [extended, done, withdrawn] = [(); 3].map(|()| ask(&mut world, alice));
         let node = world.named(restored).unwrap();
         let before = backup(&world, node);
-        reply(&mut world, shop, extended, Step::Extended).unwrap();
-        reply(&mut world, shop, done, Step::Done).unwrap();
-        reply(&mut world, alice, withdrawn, Step::Withdrawn).unwrap();
+        reply(&mut world, shop, extended, RequestStep::Extended).unwrap();
+        reply(&mut world, shop, done, RequestStep::Done).unwrap();
+        reply(&mut world, alice, withdrawn, RequestStep::Withdrawn).unwrap();
         restore(&mut world, node, before);
         expect(
             &mut world,
             &[alice, shop],
             extended,
-            State::Extended,
+            RequestState::Extended,
             "2027-02-24",
         );
 
@@ -224,7 +263,7 @@ fn a_restored_side_learns_the_steps_that_it_lost() {
             &mut world,
             &[alice, shop],
             done,
-            State::Answered,
+            RequestState::Answered,
             "2026-12-24",
         );
         assert!(
@@ -247,9 +286,9 @@ fn after_forget_the_two_stay_in_contact_until_the_answer_or_the_end_of_patience(
         assert!(world.peer(alice, shop).online, "the shop cannot dial her");
 
         if answers {
-            reply(&mut world, shop, id, Step::Done).unwrap();
+            reply(&mut world, shop, id, RequestStep::Done).unwrap();
             world.run_for(A_WHILE);
-            assert_eq!(show(&mut world, alice, id).state, State::Answered);
+            assert_eq!(show(&mut world, alice, id).state, RequestState::Answered);
         } else {
             both_are_off(&mut world, [shop, alice], 90);
         }
@@ -266,7 +305,7 @@ fn a_freeze_stops_neither_request_nor_answer() {
         let mut message = evil.message(&world, Vec::new());
         message.heads = vec![evil.signs(
             &world,
-            Head {
+            LogHead {
                 hash: [9; 32],
                 ..evil.head(&world)
             },
@@ -276,8 +315,8 @@ fn a_freeze_stops_neither_request_nor_answer() {
         assert_eq!(world.peer(victim, liar).state, PeerState::Frozen);
 
         let id = ask(&mut world, alice);
-        reply(&mut world, shop, id, Step::Refused).unwrap();
-        assert_eq!(show(&mut world, alice, id).state, State::Refused);
+        reply(&mut world, shop, id, RequestStep::Refused).unwrap();
+        assert_eq!(show(&mut world, alice, id).state, RequestState::Refused);
         assert!(show(&mut world, victim, id).in_doubt);
     }
 }
@@ -292,24 +331,30 @@ fn a_company_wins_no_time_by_lying_and_cannot_withdraw_for_the_person() {
     let unreceipted = ask(&mut world, alice);
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     for lie in [
-        step(id, Step::Extended, early),
-        step(id, Step::Received, Timestamp::NEVER),
-        step(unreceipted, Step::Received, Timestamp::NEVER),
+        step(id, RequestStep::Extended, early),
+        step(id, RequestStep::Received, Timestamp::NEVER),
+        step(unreceipted, RequestStep::Received, Timestamp::NEVER),
     ] {
         evil.tells(&mut world, &lie, None);
     }
 
-    expect(&mut world, &[alice], id, State::Overdue, "2026-12-24");
+    expect(
+        &mut world,
+        &[alice],
+        id,
+        RequestState::Overdue,
+        "2026-12-24",
+    );
     expect(
         &mut world,
         &[alice],
         unreceipted,
-        State::Waiting,
+        RequestState::Waiting,
         "2027-01-29",
     );
-    evil.tells(&mut world, &step(id, Step::Withdrawn, early), None);
-    evil.tells(&mut world, &step(id, Step::Done, early), None);
-    assert_eq!(show(&mut world, alice, id).state, State::Refused);
+    evil.tells(&mut world, &step(id, RequestStep::Withdrawn, early), None);
+    evil.tells(&mut world, &step(id, RequestStep::Done, early), None);
+    assert_eq!(show(&mut world, alice, id).state, RequestState::Refused);
 }
 
 #[test]
@@ -318,23 +363,29 @@ fn a_receipt_that_was_held_back_starts_no_new_month() {
     world.stop(shop);
     let id = ask(&mut world, alice);
     let hers = world.inspect(alice, |tx| {
-        log::own(tx, &Relationship::named(tx, "shop").unwrap()).unwrap()
+        log::load_own(tx, &Relationship::resolve(tx, "shop").unwrap()).unwrap()
     });
     let mut evil = Evil::takes_over(&mut world, shop, alice);
     let mut message = evil.message(&world, Vec::new());
     message.have = vec![Acknowledged {
         log: hers.log,
-        sequence: hers.next - 1,
-        hash: hers.last,
+        sequence: hers.next_sequence - 1,
+        hash: hers.last_hash,
     }];
     evil.says(&mut world, &message);
     world.stop(alice);
     world.run_for(Duration::from_secs(40 * 86_400));
     world.start(alice);
-    let receipt = step(id, Step::Received, world.wall(shop));
+    let receipt = step(id, RequestStep::Received, world.wall(shop));
     Evil::takes_over(&mut world, shop, alice).tells(&mut world, &receipt, None);
     assert!(show(&mut world, alice, id).request.body.received.is_some());
-    expect(&mut world, &[alice], id, State::Overdue, "2026-12-24");
+    expect(
+        &mut world,
+        &[alice],
+        id,
+        RequestState::Overdue,
+        "2026-12-24",
+    );
 }
 
 #[test]
@@ -346,10 +397,16 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
     evil.tells(&mut world, &backdated(first), None);
     evil.tells(
         &mut world,
-        &step(first, Step::Refused, Timestamp::NEVER),
+        &step(first, RequestStep::Refused, Timestamp::NEVER),
         None,
     );
-    expect(&mut world, &[shop], first, State::Waiting, "2026-12-24");
+    expect(
+        &mut world,
+        &[shop],
+        first,
+        RequestState::Waiting,
+        "2026-12-24",
+    );
 
     for number in (0..).take(OPEN_MAX) {
         evil.tells(
@@ -363,14 +420,14 @@ fn a_person_cannot_backdate_rewrite_answer_or_flood() {
         &mut world,
         &[shop],
         RequestId::from_bytes([0; 16]),
-        State::Waiting,
+        RequestState::Waiting,
         "2026-12-30",
     );
     assert_eq!(
         world
             .outcome(
                 shop,
-                List {
+                ListRequests {
                     ours: None,
                     page: all()
                 }
@@ -393,7 +450,7 @@ fn only_a_company_is_asked_and_not_without_end() {
     let id = RequestId::from_bytes([1; 16]);
     Evil::takes_over(&mut world, shop, alice).tells(&mut world, &backdated(id), None);
     assert!(matches!(
-        world.outcome(alice, Show(id.long())),
+        world.outcome(alice, ShowRequest(id.long())),
         Err(Refusal::NoSuchCase { .. })
     ));
 

@@ -7,13 +7,13 @@ use std::time::Duration;
 use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::{
-        breach::{self, KEPT_MAX, Tell},
-        rights::{New, Right},
-        rules::{Add, FlagsOf, List, Rule},
+        breach::{self, NOTICES_MAX, NotifyBreach},
+        rights::{Right, SendRequest},
+        rules::{AddRule, GetFlags, ListRules, Rule},
     },
     model::{purpose::Purpose, refusal::Refusal},
-    peer::domain::{Checked, Due, Found, Ours, State},
-    sharing::terms::{Propose, sets::Sets},
+    peer::domain::{CheckResult, ManageDomain, NextCheck, RecordCheck, State},
+    sharing::terms::{Propose, sets::SetsTask},
     step::command::{self, AskState, Direction, Mode, NodeKind},
     wire::notice::Notice,
 };
@@ -55,7 +55,7 @@ impl Night {
         world
             .outcome(
                 alice,
-                Add(Rule {
+                AddRule(Rule {
                     lends: true,
                     peer: Some("shop".to_owned()),
                     ..Rule::default()
@@ -107,25 +107,29 @@ impl Night {
         self.asks(self.shop, &[CITY]) == AskState::Granted
     }
 
-    fn proves(&mut self, task: Ours) {
+    fn proves(&mut self, task: ManageDomain) {
         self.world.outcome(self.shop, task).unwrap();
         self.world.settle();
     }
 
-    fn finds(&mut self, found: Found) -> State {
-        let check = self.world.outcome(self.alice, Due(None)).unwrap().unwrap();
+    fn finds(&mut self, found: CheckResult) -> State {
+        let check = self
+            .world
+            .outcome(self.alice, NextCheck(None))
+            .unwrap()
+            .unwrap();
         self.world
-            .outcome(self.alice, Checked(check, found, Default::default()))
+            .outcome(self.alice, RecordCheck(check, found, Default::default()))
             .unwrap();
         self.world.peer(self.alice, self.shop).domain.unwrap().state
     }
 }
 
-fn leak(selector: &str) -> Tell {
-    Tell {
+fn leak(selector: &str) -> NotifyBreach {
+    NotifyBreach {
         selectors: vec![selector.parse().unwrap()],
         text: "A disk was stolen.".to_owned(),
-        ..Tell::default()
+        ..NotifyBreach::default()
     }
 }
 
@@ -136,7 +140,7 @@ fn a_rule_does_not_lend_under_other_terms_than_the_person_did() {
     let until = Some(night.world.wall(night.alice).after(HOUR));
     night
         .world
-        .outcome(night.shop, Sets::Accept(vec![terms.clone()]))
+        .outcome(night.shop, SetsTask::Accept(vec![terms.clone()]))
         .unwrap();
     night
         .world
@@ -203,12 +207,12 @@ fn an_impostor_with_the_right_name_and_purpose_gets_nothing_at_night() {
         night.world.read(shop, alice, CITY).is_err(),
         "it is lent for no longer than by hand"
     );
-    let (_, deeds) = night.world.outcome(alice, List).unwrap();
+    let (_, deeds) = night.world.outcome(alice, ListRules).unwrap();
     assert_eq!(
         Vec::from_iter(
             deeds
                 .iter()
-                .map(|deed| (&*deed.peer, deed.unseen.is_some()))
+                .map(|deed| (&*deed.peer, deed.unreviewed.is_some()))
         ),
         [("old shop", true)]
     );
@@ -254,7 +258,7 @@ fn a_rule_lends_nothing_new_or_delicate_and_in_no_other_way() {
 fn after_a_doubt_the_person_must_lend_by_hand_again() {
     let doubts: [fn(&mut Night); 5] = [
         |night| {
-            let request = New {
+            let request = SendRequest {
                 peer: "shop".to_owned(),
                 right: Right::Erase,
                 paths: Vec::new(),
@@ -273,8 +277,8 @@ fn after_a_doubt_the_person_must_lend_by_hand_again() {
         },
         |night| {
             for domain in ["shop.example", "thief.example"] {
-                night.proves(Ours::Prove(domain.to_owned()));
-                assert_eq!(night.finds(Found::Named), State::Proven);
+                night.proves(ManageDomain::Prove(domain.to_owned()));
+                assert_eq!(night.finds(CheckResult::Named), State::Proven);
             }
         },
     ];
@@ -291,7 +295,7 @@ fn after_a_doubt_the_person_must_lend_by_hand_again() {
 #[test]
 fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     let mut night = Night::falls(3);
-    let prove = |name: &str| Ours::Prove(name.to_owned());
+    let prove = |name: &str| ManageDomain::Prove(name.to_owned());
     assert_eq!(
         night.world.outcome(night.alice, prove("alice.example")),
         Err(Refusal::OnlyCompaniesProve {})
@@ -312,12 +316,12 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
 
     night.proves(prove("shop.example"));
     for (found, state, lends) in [
-        (Found::NotNamed, State::Denied, false),
-        (Found::Named, State::Proven, true),
-        (Found::NoAnswer, State::Stale, true),
-        (Found::NotNamed, State::Gone, false),
-        (Found::NoAnswer, State::Gone, false),
-        (Found::Named, State::Proven, true),
+        (CheckResult::NotNamed, State::Denied, false),
+        (CheckResult::Named, State::Proven, true),
+        (CheckResult::NoAnswer, State::Stale, true),
+        (CheckResult::NotNamed, State::Gone, false),
+        (CheckResult::NoAnswer, State::Gone, false),
+        (CheckResult::Named, State::Proven, true),
     ] {
         assert_eq!((night.finds(found), night.lends_again()), (state, lends));
     }
@@ -325,14 +329,14 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     let wait = |night: &mut Night| {
         night
             .world
-            .outcome(night.alice, Due(None))
+            .outcome(night.alice, NextCheck(None))
             .unwrap()
             .unwrap()
             .wait
     };
     assert!((143 * HOUR..168 * HOUR).contains(&wait(&mut night)));
 
-    night.proves(Ours::Remove);
+    night.proves(ManageDomain::Remove);
     assert!(
         !night.lends_again(),
         "hiding the proof does not help a thief"
@@ -341,7 +345,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     night.proves(prove("shop.example"));
     for _ in 0..8 {
         assert_eq!(
-            night.finds(Found::NoAnswer),
+            night.finds(CheckResult::NoAnswer),
             State::Gone,
             "a new key inherits nothing"
         );
@@ -357,17 +361,17 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
 #[test]
 fn on_a_full_disk_a_domain_is_still_checked_and_no_other_task_writes() {
     let mut night = Night::falls(3);
-    night.proves(Ours::Prove("shop.example".to_owned()));
+    night.proves(ManageDomain::Prove("shop.example".to_owned()));
     night.world.fill_disk(night.alice);
     let rule = Rule {
-        things: vec!["contact/*".to_owned()],
+        subjects: vec!["contact/*".to_owned()],
         ..Rule::default()
     };
     assert_eq!(
-        night.world.outcome(night.alice, Add(rule)).unwrap_err(),
+        night.world.outcome(night.alice, AddRule(rule)).unwrap_err(),
         Refusal::DiskFull {}
     );
-    assert_eq!(night.finds(Found::Named), State::Proven);
+    assert_eq!(night.finds(CheckResult::Named), State::Proven);
 }
 
 #[test]
@@ -378,8 +382,8 @@ fn a_refusal_wins_and_no_rule_answers_an_assistant() {
     let agent = night.world.node("agent", NodeKind::Agent, Reach::Anyone);
     night.world.pair(alice, agent);
     let refuse = |thing: &str| {
-        Add(Rule {
-            things: vec![thing.to_owned()],
+        AddRule(Rule {
+            subjects: vec![thing.to_owned()],
             ..Rule::default()
         })
     };
@@ -401,7 +405,7 @@ fn a_refusal_wins_and_no_rule_answers_an_assistant() {
 
     let named = night.world.outcome(
         alice,
-        Add(Rule {
+        AddRule(Rule {
             peer: Some("agent".to_owned()),
             ..Rule::default()
         }),
@@ -427,7 +431,7 @@ fn a_withdrawn_ask_gets_nothing_and_makes_nothing_familiar() {
     world.run_for(HOUR / 4);
     assert_eq!(world.grants(alice, Direction::Given).len(), 1);
 
-    let flags = world.outcome(alice, FlagsOf(ask)).unwrap();
+    let flags = world.outcome(alice, GetFlags(ask)).unwrap();
     assert_eq!(
         [flags.beyond_purpose, flags.beyond_before],
         [IBAN, PHONE].map(|one| vec![one.parse().unwrap()])
@@ -456,7 +460,7 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
             world
                 .outcome(
                     shop,
-                    Tell {
+                    NotifyBreach {
                         since,
                         ..leak(CITY)
                     }
@@ -472,11 +476,11 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
     }
     world.run_for(HOUR / 4);
     let touched = |world: &mut World, node| {
-        let views = world.outcome(node, breach::List).unwrap();
+        let views = world.outcome(node, breach::ListBreaches).unwrap();
         Vec::from_iter(
             views
                 .iter()
-                .flat_map(|view| &view.breach.touched)
+                .flat_map(|view| &view.breach.affected)
                 .map(|(_, selector)| selector.text()),
         )
     };
@@ -487,7 +491,7 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
 
     let named = [bank, shop].map(|holder| (world.stored_grants(holder, Direction::Held)[0].id, 0));
     let mut evil = Evil::takes_over(&mut world, bank, alice);
-    for number in 0..=KEPT_MAX {
+    for number in 0..=NOTICES_MAX {
         let notice = Notice::Breach {
             touched: named.to_vec(),
             since: None,
@@ -497,6 +501,6 @@ fn a_breach_reaches_those_whom_it_touches_and_names_only_their_loans() {
     }
     assert_eq!(
         touched(&mut world, alice),
-        [vec![PHONE; KEPT_MAX], vec![IBAN]].concat()
+        [vec![PHONE; NOTICES_MAX], vec![IBAN]].concat()
     );
 }

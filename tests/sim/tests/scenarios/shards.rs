@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::{Code, Refusal},
-    peer::domain::{Found, Listed, Ours},
-    step::command::{self, CodeAt, PairingStage, PeerState, WordsAre},
+    peer::domain::{CheckResult, ListedAddresses, ManageDomain},
+    step::command::{self, CodeAddresses, PairingStage, PeerState, WordsComparison},
 };
 use allod_sim::{World, network::NodeId};
 
@@ -23,7 +23,7 @@ fn seconds(count: u64) -> Duration {
 fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
     let mut world = World::seeded(seed);
     let shards: [NodeId; N] = std::array::from_fn(|number| world.vendor(&format!("shard{number}")));
-    let at = CodeAt::Shards(
+    let at = CodeAddresses::Shards(
         shards
             .iter()
             .map(|shard| world.nodes[shard.0].addresses().remove(1))
@@ -39,7 +39,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
             app: None,
         },
     );
-    world.done(shards[0], Ours::Prove("shop.example".to_owned()));
+    world.done(shards[0], ManageDomain::Prove("shop.example".to_owned()));
     for &shard in &shards[1..] {
         world.stop(shard);
         world.nodes[shard.0].disk = world.nodes[shards[0].0].disk.clone();
@@ -50,9 +50,9 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
     (world, shards, code.text)
 }
 
-fn file(world: &World, shards: &[NodeId]) -> Listed {
+fn file(world: &World, shards: &[NodeId]) -> ListedAddresses {
     let shards = Vec::from_iter(shards.iter().map(|shard| world.nodes[shard.0].addresses()));
-    Listed {
+    ListedAddresses {
         addresses: shards.concat(),
         shards,
         counter: Vec::new(),
@@ -113,7 +113,7 @@ fn a_scanner_passes_shards_that_are_down_mute_or_busy_and_then_calls_only_the_on
             alice,
             command::Confirm {
                 id: scanned.id,
-                words: WordsAre::TheSame,
+                words: WordsComparison::Same,
             },
         );
         world.settle();
@@ -143,7 +143,7 @@ fn a_front_that_leads_to_another_shard_each_time_is_tried_again() {
         serving,
         command::AddCode {
             ask: None,
-            at: CodeAt::Front(front.clone()),
+            at: CodeAddresses::Front(front.clone()),
             app: None,
         },
     );
@@ -179,7 +179,7 @@ fn she_leaves_the_other_shards_alone_while_hers_is_down_and_her_revocation_follo
     let own = shards[11];
     let (alice, grant) = customer(&mut world, own);
     let listed = file(&world, &shards);
-    assert!(serves_file(&mut world, alice, Found::Named, listed));
+    assert!(serves_file(&mut world, alice, CheckResult::Named, listed));
     world.stop(own);
     assert_eq!(strays(&mut world, alice, own, 600), 0);
     world.start(own);
@@ -188,7 +188,7 @@ fn she_leaves_the_other_shards_alone_while_hers_is_down_and_her_revocation_follo
     world.revoke(alice, &grant);
     world.run_for(seconds(60));
     let listed = file(&world, &shards);
-    assert!(serves_file(&mut world, alice, Found::Named, listed));
+    assert!(serves_file(&mut world, alice, CheckResult::Named, listed));
     assert_eq!(strays(&mut world, alice, own, 3), 0);
     assert_eq!(world.refused(own, alice, CITY), Code::Revoked);
 }
@@ -202,8 +202,8 @@ fn a_shard_that_moved_before_the_file_listed_it_is_searched_among_the_others() {
         assert!(serves_file(
             &mut world,
             alice,
-            Found::Named,
-            Listed::default()
+            CheckResult::Named,
+            ListedAddresses::default()
         ));
 
         let old = world.nodes[own.0].addresses();
@@ -216,7 +216,7 @@ fn a_shard_that_moved_before_the_file_listed_it_is_searched_among_the_others() {
             world.nodes[shards[1].0].took_over = old.clone();
             listed.shards[1] = old;
         }
-        assert!(serves_file(&mut world, alice, Found::Named, listed));
+        assert!(serves_file(&mut world, alice, CheckResult::Named, listed));
         assert_ne!(strays(&mut world, alice, own, 1_500), 0);
         assert_eq!(
             world.refused(own, alice, CITY),
@@ -277,15 +277,15 @@ fn other_shards_that_do_not_know_her_cause_no_notice_while_her_own_is_down() {
     assert!(serves_file(
         &mut world,
         alice,
-        Found::Named,
-        Listed::default()
+        CheckResult::Named,
+        ListedAddresses::default()
     ));
 
     world.stop(shards[2]);
     world.run_for(seconds(120));
     // The file lacks her shard, so she looks for it among the others.
     let listed = file(&world, &shards[..2]);
-    assert!(serves_file(&mut world, alice, Found::Named, listed));
+    assert!(serves_file(&mut world, alice, CheckResult::Named, listed));
     assert!(strays(&mut world, alice, shards[2], 3_600) >= 4);
     assert_eq!(world.peer(alice, shards[2]).unrecognised, None);
 }

@@ -4,15 +4,15 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{
-        limits::{BACKUP_AGE_MAX, FORMER_KEYS_KEPT, RESTORE_PAUSE, RESTORES_AHEAD_MAX},
+        limits::{BACKUP_AGE_MAX, FORMER_KEYS_RETENTION, RESTORE_PAUSE, RESTORES_AHEAD_MAX},
         refusal::{Code, Refusal},
     },
     peer::{log, relationship::Relationship},
     step::{
-        command::{self, Delivery, GrantState, Mode, PeerState, Purge},
+        command::{self, Delivery, GrantState, Mode, PeerState, PurgeState},
         table::{Key, Table},
     },
-    wire::session::Sync,
+    wire::session::SyncMessage,
 };
 use allod_sim::{
     World,
@@ -95,7 +95,7 @@ fn a_thief_who_offers_the_owners_present_log_gets_no_session() {
         }
 
         let present = world.inspect(shop, |tx| {
-            log::own(tx, &Relationship::named(tx, "alice").unwrap())
+            log::load_own(tx, &Relationship::resolve(tx, "alice").unwrap())
                 .unwrap()
                 .log
         });
@@ -104,7 +104,7 @@ fn a_thief_who_offers_the_owners_present_log_gets_no_session() {
         world.nodes[thief.0].disk = backup(&world, shop);
         let mut evil = Evil::comes_back(&mut world, thief, alice).unwrap();
         evil.offer = Some((present, [7; 32]));
-        assert_eq!(evil.says(&mut world, &Sync::nothing()), Met::Silence);
+        assert_eq!(evil.says(&mut world, &SyncMessage::empty()), Met::Silence);
     }
 }
 
@@ -248,7 +248,7 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
     );
 
     world.run_for(A_WHILE);
-    assert_eq!(world.grant_of(alice, &grant).purge, Purge::Awaited);
+    assert_eq!(world.grant_of(alice, &grant).purge, PurgeState::Awaited);
     world.start(shop);
     world.run_for(4 * A_WHILE);
     assert_eq!(
@@ -257,7 +257,7 @@ fn a_companys_old_tape_is_no_feed_though_the_company_never_dials() {
     );
     assert_eq!(
         world.grant_of(alice, &grant).purge,
-        Purge::Confirmed,
+        PurgeState::Confirmed,
         "the real shop has its live key"
     );
 }
@@ -342,8 +342,8 @@ fn an_old_backup_does_not_get_younger_by_naming_a_later_entry() {
     much_later(&mut world, BACKUP_AGE_MAX + A_WHILE, alice);
     world.grant(alice, shop, [CITY]);
     Evil::takes_over(&mut world, shop, alice).changes(&mut world, |tx, relationship| {
-        let mut their = log::theirs(tx, relationship).unwrap();
-        their.next += 1;
+        let mut their = log::load_peer(tx, relationship).unwrap();
+        their.next_sequence += 1;
         tx.put(&Key::their_log(relationship.id), &their);
     });
     world.put_back(shop, backup(&world, shop));
@@ -371,7 +371,7 @@ fn a_replayed_hello_is_no_contest_and_former_keys_go_after_30_days() {
     assert!(answers.count() > 0, "the hello is answered");
 
     world.resume(shop, alice);
-    much_later(&mut world, FORMER_KEYS_KEPT, shop);
+    much_later(&mut world, FORMER_KEYS_RETENTION, shop);
     world.nodes[alice.0].disk = lost;
     assert!(Evil::greets(&mut world, alice, shop).is_none());
     assert_eq!(

@@ -5,16 +5,16 @@ use std::time::Duration;
 
 use allod_protocol::{
     dispatch::kinds::Body,
-    model::{limits::PROOF_KEPT, refusal::Refusal},
+    model::{limits::PROOF_RETENTION, refusal::Refusal},
     peer::relationship::Relationship,
     sharing::{
         agreement,
         grant::hex,
         terms::{
-            DomainSignature, KEPT_MAX, List, Negotiation, Parties, Proposal, Propose, Reply,
-            Response, SIGNED_AS, Show, State, Verb,
-            receipt::{Issue, LoanSigned},
-            sets::Sets,
+            DomainSignature, ListProposals, Negotiation, NegotiationState, PROPOSALS_MAX, Parties,
+            Proposal, Propose, Reply, Response, SIGNED_AS, ShowProposal, Verb,
+            receipt::{IssueReceipt, LoanSigned},
+            sets::SetsTask,
         },
     },
     step::command::{self, Command, NodeKind},
@@ -50,7 +50,7 @@ fn propose(world: &mut World, alice: NodeId, terms: &str) -> String {
         terms: terms.to_owned(),
         until: None,
     };
-    world.outcome(alice, task).unwrap().proposal.shown.long()
+    world.outcome(alice, task).unwrap().proposal.shown_id.long()
 }
 
 fn reply(world: &mut World, node: NodeId, id: &str, response: Response) -> Result<String, Refusal> {
@@ -62,18 +62,21 @@ fn reply(world: &mut World, node: NodeId, id: &str, response: Response) -> Resul
                 response,
             },
         )
-        .map(|view| view.proposal.shown.long())
+        .map(|view| view.proposal.shown_id.long())
 }
 
 fn show(world: &mut World, node: NodeId, id: &str) -> Proposal {
-    world.outcome(node, Show(id.to_owned())).unwrap().proposal
+    world
+        .outcome(node, ShowProposal(id.to_owned()))
+        .unwrap()
+        .proposal
 }
 
 fn count(world: &mut World, node: NodeId) -> usize {
     world
         .outcome(
             node,
-            List {
+            ListProposals {
                 peer: None,
                 state: None,
                 page: all(),
@@ -92,7 +95,7 @@ fn prefer(world: &mut World, alice: NodeId, name: &str, scope: &str) {
     world
         .outcome(
             alice,
-            Sets::Default {
+            SetsTask::Default {
                 name: name.to_owned(),
                 scope: scope.to_owned(),
             },
@@ -155,11 +158,11 @@ fn a_counter_offer_is_refused_and_the_persons_own_terms_end_up_signed() {
 fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
     let (mut world, alice, shop) = paired(2_202);
     world
-        .outcome(shop, Sets::Accept(vec![LAX.to_owned()]))
+        .outcome(shop, SetsTask::Accept(vec![LAX.to_owned()]))
         .unwrap();
     let [lax, strict] = [LAX, STRICT].map(|terms| propose(&mut world, alice, terms));
     assert_eq!(
-        world.inspect(alice, |tx| Relationship::named(tx, "shop")
+        world.inspect(alice, |tx| Relationship::resolve(tx, "shop")
             .unwrap()
             .their_terms
             .0),
@@ -183,7 +186,7 @@ fn the_narrowest_default_decides_and_nothing_falls_back_to_weaker_terms() {
     world
         .outcome(
             alice,
-            Sets::New {
+            SetsTask::New {
                 name: "mine".into(),
                 clauses: vec!["no-ads".into()],
                 replace: false,
@@ -236,7 +239,7 @@ fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
     );
     assert_eq!(
         lend(&mut world, alice, shop),
-        Ok(hex(&agreement::built_in()))
+        Ok(hex(&agreement::built_in_hash()))
     );
 }
 
@@ -247,13 +250,13 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
     reply(&mut world, shop, &id, counter()).unwrap();
     reply(&mut world, alice, &id, Response::Decline).unwrap();
     let honest = show(&mut world, alice, &id).body;
-    let peer = world.inspect(shop, |tx| Relationship::named(tx, "alice").unwrap());
+    let peer = world.inspect(shop, |tx| Relationship::resolve(tx, "alice").unwrap());
     let now = world.wall(shop);
     let then = |verb, change: &dyn Fn(&mut Negotiation)| {
         let mut body = honest.clone();
         change(&mut body);
-        body.sign(&Parties::of(&peer, false), verb, now, |bytes| {
-            peer.signing().sign(SIGNED_AS, bytes)
+        body.sign(&Parties::new(&peer, false), verb, now, |bytes| {
+            peer.signing_identity().sign(SIGNED_AS, bytes)
         });
         body
     };
@@ -303,13 +306,16 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
         evil.tells(&mut world, &Body::Terms(then(verb, &|_| {})), None);
         assert_eq!(
             show(&mut world, alice, &id).body.state(),
-            State::Accepted,
+            NegotiationState::Accepted,
             "a yes is final"
         );
     }
 
     let grant = world.grant(alice, shop, [CITY]);
-    let loan = world.outcome(alice, Issue(grant.clone())).unwrap().loan;
+    let loan = world
+        .outcome(alice, IssueReceipt(grant.clone()))
+        .unwrap()
+        .grant;
     evil.tells(
         &mut world,
         &Body::LoanSigned(LoanSigned {
@@ -319,7 +325,10 @@ fn a_company_gets_nothing_agreed_that_the_person_did_not_sign() {
         None,
     );
     assert_eq!(
-        world.outcome(alice, Issue(grant)).unwrap().signatures[1],
+        world
+            .outcome(alice, IssueReceipt(grant))
+            .unwrap()
+            .signatures[1],
         None
     );
 }
@@ -330,18 +339,18 @@ fn a_person_cannot_fill_a_companys_store_with_proposals() {
     let id = propose(&mut world, alice, STRICT);
     let mut body = show(&mut world, alice, &id).body;
     body.first.clauses.truncate(1);
-    let peer = world.inspect(alice, |tx| Relationship::named(tx, "shop").unwrap());
+    let peer = world.inspect(alice, |tx| Relationship::resolve(tx, "shop").unwrap());
     let now = world.wall(alice);
     let mut evil = Evil::takes_over(&mut world, alice, shop);
-    for number in 0..KEPT_MAX {
+    for number in 0..PROPOSALS_MAX {
         body.first.salt = (number as u128).to_le_bytes();
         body.steps = Vec::new();
-        body.sign(&Parties::of(&peer, true), Verb::Proffer, now, |bytes| {
-            peer.signing().sign(SIGNED_AS, bytes)
+        body.sign(&Parties::new(&peer, true), Verb::Proffer, now, |bytes| {
+            peer.signing_identity().sign(SIGNED_AS, bytes)
         });
         evil.tells(&mut world, &Body::Terms(body.clone()), None);
     }
-    assert_eq!(count(&mut world, shop), KEPT_MAX);
+    assert_eq!(count(&mut world, shop), PROPOSALS_MAX);
 }
 
 #[test]
@@ -352,14 +361,14 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
     reply(&mut world, shop, &id, counter()).unwrap();
     reply(&mut world, alice, &id, Response::Accept).unwrap();
     let grant = world.grant(alice, shop, [CITY]);
-    let before = world.outcome(alice, Issue(grant.clone())).unwrap();
+    let before = world.outcome(alice, IssueReceipt(grant.clone())).unwrap();
     assert!(!before.signatures.contains(&None));
 
     world.put_back(shop, its);
     world.run_for(A_WHILE);
     world.believe(alice, shop);
     assert_eq!(
-        world.outcome(shop, Issue(grant)).unwrap().signatures,
+        world.outcome(shop, IssueReceipt(grant)).unwrap().signatures,
         before.signatures
     );
 
@@ -370,7 +379,7 @@ fn a_restored_side_gets_the_agreement_back_and_a_company_its_receipt() {
     for node in [alice, shop] {
         assert_eq!(
             show(&mut world, node, &id).agreement,
-            Some(before.loan.agreement)
+            Some(before.grant.agreement)
         );
     }
 }
@@ -389,7 +398,7 @@ fn an_agreement_is_kept_until_five_years_after_the_end() {
     };
     let month = Duration::from_secs(30 * 86_400);
     assert_eq!(
-        kept_after(&mut world, PROOF_KEPT),
+        kept_after(&mut world, PROOF_RETENTION),
         [1, 1],
         "only the unanswered proposal goes"
     );
@@ -397,6 +406,6 @@ fn an_agreement_is_kept_until_five_years_after_the_end() {
     kept_after(&mut world, month * 2);
     world.forget(alice, shop);
     world.run_for(A_WHILE);
-    assert_eq!(kept_after(&mut world, PROOF_KEPT - month), [1, 1]);
+    assert_eq!(kept_after(&mut world, PROOF_RETENTION - month), [1, 1]);
     assert_eq!(kept_after(&mut world, month * 2), [0, 0]);
 }

@@ -9,13 +9,14 @@ use allod_protocol::{
         breach,
         rights::Right,
         threads::{
-            KIND, List, MessageState, MessageState::*, Mute, NeedsNoAnswer, Said, Show, Write,
+            KIND, ListThreads, MarkNoAnswerNeeded, MessageEntry, MessageState, MessageState::*,
+            Mute, ShowThread, WriteMessage,
         },
     },
     model::{
         codec::Coded,
         limits::{
-            MESSAGES_HEARD_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, PEER_BUDGET_BYTES,
+            MESSAGES_RECEIVED_A_DAY, MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, PEER_BUDGET_BYTES,
             TEXT_MAX_BYTES,
         },
         refusal::{Code, Refusal},
@@ -42,7 +43,7 @@ const A_WHILE: Duration = Duration::from_secs(900);
 fn write(world: &mut World, node: NodeId, peer: &str, text: &str) -> Result<u64, Refusal> {
     world.outcome(
         node,
-        Write {
+        WriteMessage {
             peer: peer.to_owned(),
             text: text.to_owned(),
         },
@@ -53,7 +54,7 @@ fn write(world: &mut World, node: NodeId, peer: &str, text: &str) -> Result<u64,
 fn thread(world: &mut World, node: NodeId, peer: &str) -> Vec<(String, MessageState)> {
     let page = world.done(
         node,
-        Show {
+        ShowThread {
             peer: peer.to_owned(),
             before: None,
             limit: 1_000,
@@ -78,7 +79,7 @@ fn listed(world: &mut World, node: NodeId, only_awaiting: bool) -> Vec<String> {
     world
         .done(
             node,
-            List {
+            ListThreads {
                 only_awaiting,
                 page: all(),
             },
@@ -130,7 +131,7 @@ fn a_message_waits_at_a_market_and_its_thread_awaits_an_answer_until_it_gets_one
     assert_eq!(states(&mut world, shop, "alice"), [Delivered, Received]);
     assert_eq!(listed(&mut world, shop, true), ["bob", "alice"]);
 
-    world.done(shop, NeedsNoAnswer("bob".to_owned()));
+    world.done(shop, MarkNoAnswerNeeded("bob".to_owned()));
     assert_eq!(listed(&mut world, shop, false), ["alice", "bob"]);
     write(&mut world, shop, "alice", "Yes.").unwrap();
     assert!(listed(&mut world, shop, true).is_empty());
@@ -162,17 +163,17 @@ fn muting_turns_messages_away_and_never_a_breach_notice_a_request_or_its_answer(
     let selectors = vec![CITY.parse().unwrap()];
     world.done(
         shop,
-        breach::Tell {
+        breach::NotifyBreach {
             selectors,
             text: "Stolen.".to_owned(),
-            ..breach::Tell::default()
+            ..breach::NotifyBreach::default()
         },
     );
     let request = ask(&mut world, alice, "shop", Right::Access, &["order/7"]);
     done(&mut world, shop, request);
     assert_eq!(
         (
-            world.done(alice, breach::List).len(),
+            world.done(alice, breach::ListBreaches).len(),
             marks(&world, alice).len()
         ),
         (1, 1)
@@ -273,22 +274,22 @@ fn a_flood_is_stored_and_answered_only_up_to_the_days_number() {
     let (mut world, alice, shop) = paired(5_305);
     let written = |world: &World| {
         world.inspect(shop, |tx| {
-            log::own(tx, &Relationship::named(tx, "alice").unwrap())
+            log::load_own(tx, &Relationship::resolve(tx, "alice").unwrap())
                 .unwrap()
-                .next
+                .next_sequence
         })
     };
     let mut evil = Evil::takes_over(&mut world, alice, shop);
     let before = written(&world);
     let long = vec![b'a'; TEXT_MAX_BYTES + 1];
     let bad = [None, Some(&b" "[..]), Some(&[0xff][..]), Some(&long[..])];
-    let flood = vec![Some(&b"Buy!"[..]); MESSAGES_HEARD_A_DAY as usize];
+    let flood = vec![Some(&b"Buy!"[..]); MESSAGES_RECEIVED_A_DAY as usize];
     for payload in bad.into_iter().chain(flood) {
-        evil.tells(&mut world, &Body::Said(Said {}), payload);
+        evil.tells(&mut world, &Body::Said(MessageEntry {}), payload);
     }
     assert_eq!(
         world.rows(shop, Table::Messages),
-        MESSAGES_HEARD_A_DAY as usize - bad.len()
+        MESSAGES_RECEIVED_A_DAY as usize - bad.len()
     );
     assert_eq!(written(&world) - before, bad.len() as u64);
 }
@@ -300,7 +301,7 @@ fn beyond_its_budget_a_peer_reads_not_delivered() {
     impl Coded for Spent {}
     let (mut world, alice, shop) = paired(5_306);
     edit(&mut world, shop, |tx| {
-        let peer = Relationship::named(tx, "alice").unwrap();
+        let peer = Relationship::resolve(tx, "alice").unwrap();
         tx.put(&Key::budgets(peer.id), &Spent([PEER_BUDGET_BYTES; 7]));
     });
     write(&mut world, alice, "shop", "Hello?").unwrap();
@@ -354,12 +355,12 @@ fn what_waits_at_a_restore_or_at_the_peers_end_is_never_called_delivered() {
 fn nothing_is_written_to_a_peer_that_reads_no_messages() {
     let (mut world, _, shop) = paired(5_309);
     edit(&mut world, shop, |tx| {
-        let id = Relationship::named(tx, "alice").unwrap().id;
-        let mut row = Capabilities::of(tx, id).unwrap();
+        let id = Relationship::resolve(tx, "alice").unwrap().id;
+        let mut row = Capabilities::load_or_default(tx, id).unwrap();
         row.theirs
             .kinds
-            .retain(|spoken| spoken.kind != Body::Said(Said {}).kind());
-        tx.put(&Key::vocabulary(id), &row);
+            .retain(|spoken| spoken.kind != Body::Said(MessageEntry {}).kind());
+        tx.put(&Key::capabilities(id), &row);
     });
     assert_eq!(
         write(&mut world, shop, "alice", "Ready."),

@@ -3,12 +3,13 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    exchanges::rights::{New, Right},
+    exchanges::rights::{Right, SendRequest},
     model::{codec::Coded, id::RouteId, refusal::Refusal},
     peer::{platform::Platform, relationship::Relationship},
     step::{
         command::{
-            self, Delivery, GrantState, Hindrance, PairingStage, PeerState, Purge, WordsAre,
+            self, Delivery, DeliveryObstacle, GrantState, PairingStage, PeerState, PurgeState,
+            WordsComparison,
         },
         effect::Channel,
     },
@@ -48,7 +49,7 @@ fn joins_after_the_backup(seed: u64, platform: Platform) -> Late {
             shop,
             command::AddCode {
                 ask: None,
-                at: command::CodeAt::Here,
+                at: command::CodeAddresses::Here,
                 app: None,
             },
         )
@@ -84,7 +85,7 @@ fn connects(world: &mut World, alice: NodeId, code: &str) {
         alice,
         command::Confirm {
             id: scanned.id,
-            words: WordsAre::TheSame,
+            words: WordsComparison::Same,
         },
     );
     world.run_for(MINUTE);
@@ -101,7 +102,7 @@ fn she_is_told_on_a_computer_and_on_a_phone_and_connects_again_by_the_same_code(
             before,
             ..
         } = joins_after_the_backup(54_100, platform);
-        let request = New {
+        let request = SendRequest {
             peer: "shop".to_owned(),
             right: Right::Access,
             paths: Vec::new(),
@@ -129,7 +130,7 @@ fn she_is_told_on_a_computer_and_on_a_phone_and_connects_again_by_the_same_code(
             .unrecognised
             .unwrap_or_else(|| panic!("no notice on {platform:?}"));
         assert!(
-            notice.has_loans && notice.has_request && notice.successor.is_none(),
+            notice.has_grants && notice.has_request && notice.successor.is_none(),
             "{notice:?}"
         );
 
@@ -143,8 +144,8 @@ fn she_is_told_on_a_computer_and_on_a_phone_and_connects_again_by_the_same_code(
         );
         let told = world.told(alice, set(CITY, "Lyon")).unwrap().1;
         assert_eq!(
-            (told[0].state, told[0].because),
-            (Delivery::Queued, Some(Hindrance::Unrecognised))
+            (told[0].state, told[0].obstacle),
+            (Delivery::Queued, Some(DeliveryObstacle::Unrecognised))
         );
 
         world.start(shop);
@@ -205,11 +206,13 @@ fn weeks_of_denials_end_nothing_and_the_notice_goes_when_the_shop_answers() {
     world.run_for(Duration::from_secs(15 * 86_400));
     let seen = world.peer(alice, shop);
     assert!(
-        seen.unrecognised.is_some() && seen.untold.is_some() && seen.state == PeerState::Paired,
+        seen.unrecognised.is_some()
+            && seen.undelivered_revocations.is_some()
+            && seen.state == PeerState::Paired,
         "{seen:?}"
     );
     assert_eq!(world.grant_of(alice, &grant).state, GrantState::Active);
-    assert_eq!(world.grant_of(alice, &revoked).purge, Purge::Awaited);
+    assert_eq!(world.grant_of(alice, &revoked).purge, PurgeState::Awaited);
 
     world.stop(impostor);
     world.nodes[impostor.0].took_over.clear();
@@ -217,7 +220,7 @@ fn weeks_of_denials_end_nothing_and_the_notice_goes_when_the_shop_answers() {
     // Two dials, since the first may use the pairing's keys.
     world.run_for(11 * MINUTE);
     assert_eq!(world.peer(alice, shop).unrecognised, None);
-    assert_eq!(world.grant_of(alice, &revoked).purge, Purge::Confirmed);
+    assert_eq!(world.grant_of(alice, &revoked).purge, PurgeState::Confirmed);
     assert_eq!(world.text(shop, alice, CITY), "Paris");
 }
 
@@ -259,9 +262,9 @@ fn a_shop_that_is_off_or_silent_or_restored_with_her_in_its_backup_causes_no_not
 fn a_company_denies_a_route_that_it_has_like_one_that_it_lacks() {
     let (mut world, _, shop, _) = lent(54_103);
     let known = world.inspect(shop, |tx| {
-        Relationship::named(tx, "alice")
+        Relationship::resolve(tx, "alice")
             .unwrap()
-            .speaking()
+            .hello_keys()
             .my_route
     });
     for route in [known, RouteId::from_bytes([8; 16])] {

@@ -6,12 +6,14 @@ use std::time::Duration;
 use allod_protocol::{
     model::{
         id::RelationshipId,
-        limits::{RESEAL_ROUND, RESEALED_AT_ONCE_MAX, SESSIONS_KEPT, SESSIONS_MAX, VISIT_WITHIN},
+        limits::{
+            IDLE_SESSIONS_MAX, RESEAL_ROUND, RESEALED_AT_ONCE_MAX, SESSIONS_MAX, VISIT_WITHIN,
+        },
     },
     peer::{capabilities::Capabilities, relationship::Relationship},
     step::{
-        command::{self, Delivery, Hindrance, Mode, Purge},
-        job::Round,
+        command::{self, Delivery, DeliveryObstacle, Mode, PurgeState},
+        job::ResealRound,
         table::Key,
         tx::Tx,
     },
@@ -95,10 +97,10 @@ fn a_full_shop_lets_its_longest_idle_customers_go_and_they_return_in_time_or_wit
     let (sleeper, _) = joins(&mut world, shop, "sleeper", Terms::default());
     let dialled = world.person("dialled");
     world.pair(shop, dialled);
-    let others = crowd(&mut world, shop, SESSIONS_KEPT);
+    let others = crowd(&mut world, shop, IDLE_SESSIONS_MAX);
     world.settle();
-    assert!(world.done(shop, command::Status {}).peers_online <= SESSIONS_KEPT as u64);
-    assert!(world.peer(others[SESSIONS_KEPT - 1], shop).online);
+    assert!(world.done(shop, command::Status {}).peers_online <= IDLE_SESSIONS_MAX as u64);
+    assert!(world.peer(others[IDLE_SESSIONS_MAX - 1], shop).online);
     assert_eq!(
         world.text(shop, live, CITY),
         "Paris",
@@ -133,7 +135,7 @@ fn a_full_shop_lets_its_longest_idle_customers_go_and_they_return_in_time_or_wit
     world.settle();
     assert_eq!(
         (world.grant_of(ana, &grant).purge, world.asks(dialled).len()),
-        (Purge::Confirmed, 1)
+        (PurgeState::Confirmed, 1)
     );
 
     // A laptop's monotonic clock stands still while it sleeps.
@@ -170,8 +172,8 @@ fn a_full_shop_lets_its_longest_idle_customers_go_and_they_return_in_time_or_wit
     world.set(away, CITY, "Nice");
     let lend = world.grant_command(away, shop, &[CITY], &Terms::default());
     assert_eq!(
-        world.told(away, lend).unwrap().1[0].because,
-        Some(Hindrance::Offline)
+        world.told(away, lend).unwrap().1[0].obstacle,
+        Some(DeliveryObstacle::Offline)
     );
     let seen = world.peer(away, shop);
     assert!(
@@ -189,15 +191,15 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
 
     // They join as they are, and then the shop's rows say that they are older. Those who were
     // dismissed call again.
-    for count in [SESSIONS_KEPT, SURPLUS] {
+    for count in [IDLE_SESSIONS_MAX, SURPLUS] {
         customers.extend(crowd(&mut world, shop, count));
         edit(&mut world, shop, |tx| {
-            for peer in Relationship::all(tx).unwrap() {
-                let mut row = Capabilities::of(tx, peer.id).unwrap();
+            for peer in Relationship::load_all(tx).unwrap() {
+                let mut row = Capabilities::load_or_default(tx, peer.id).unwrap();
                 row.theirs
                     .kinds
                     .retain(|spoken| spoken.kind != Dismissal::KIND);
-                tx.put(&Key::vocabulary(peer.id), &row);
+                tx.put(&Key::capabilities(peer.id), &row);
             }
         });
         world.run_for(MINUTE);
@@ -280,7 +282,7 @@ fn a_large_shop_reseals_each_bucket_once_a_day_whatever_its_clock_does() {
     let customers = ["ana", "ben"].map(|name| joins(&mut world, shop, name, Terms::default()));
     // Only their number matters, so the other customers are copies of a row.
     edit(&mut world, shop, |tx| {
-        let mut peer = Relationship::all(tx).unwrap().remove(0);
+        let mut peer = Relationship::load_all(tx).unwrap().remove(0);
         for _ in 0..RESEALED_AT_ONCE_MAX {
             peer.id = RelationshipId::random(&mut *tx.rng);
             peer.save(tx);
@@ -303,11 +305,15 @@ fn a_large_shop_reseals_each_bucket_once_a_day_whatever_its_clock_does() {
                 .map(|(now, was)| now - was),
         )
     };
-    let waiting = |world: &World| world.inspect(shop, |tx| Round::of(tx).unwrap().waiting);
+    let waiting =
+        |world: &World| world.inspect(shop, |tx| ResealRound::load_or_default(tx).unwrap().waiting);
     for (customer, grant) in &customers {
         world.revoke(*customer, grant);
         world.settle();
-        assert_eq!(world.grant_of(*customer, grant).purge, Purge::Confirmed);
+        assert_eq!(
+            world.grant_of(*customer, grant).purge,
+            PurgeState::Confirmed
+        );
     }
     assert!(!waiting(&world).is_empty() && rotations(&world).iter().sum::<u32>() <= 1);
 

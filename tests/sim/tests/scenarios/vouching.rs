@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use allod_protocol::{
     dispatch::kinds::Body,
-    model::limits::{RESTORE_LOOK_EVERY, RESTORE_PAUSE},
+    model::limits::{RESTORE_KEY_POLL_MAX, RESTORE_PAUSE},
     model::{codec::Coded, id::LogId},
     peer::{
-        domain::{self, Checked, Found, Listed, Ours},
-        restore_key::{self, Due, Looked},
+        domain::{self, CheckResult, ListedAddresses, ManageDomain, RecordCheck},
+        restore_key::{self, NextKeyCheck, RecordKeyCheck},
     },
     peer::{incarnation::Incarnation, log, relationship::Relationship},
     step::command::PeerState,
@@ -41,10 +41,10 @@ fn begin_same_log_again(world: &mut World, node: NodeId) {
     let vault = node.vault();
     let now = node.now(world.now_us);
     let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
-    let peer = Relationship::all(&tx).unwrap().remove(0);
-    let own = log::own(&tx, &peer).unwrap().log;
-    let first = log::kept(&tx, &peer, own, 1).unwrap().unwrap();
-    let chain = Incarnation::of(&tx, &peer)
+    let peer = Relationship::load_all(&tx).unwrap().remove(0);
+    let own = log::load_own(&tx, &peer).unwrap().log;
+    let first = log::load_body(&tx, &peer, own, 1).unwrap().unwrap();
+    let chain = Incarnation::load(&tx, &peer)
         .unwrap()
         .and_then(|row| row.offer(own))
         .unwrap()
@@ -72,13 +72,16 @@ fn begin_same_log_again(world: &mut World, node: NodeId) {
 }
 
 fn proves(world: &mut World, company: NodeId, site: &str, customer: NodeId) {
-    world.done(company, Ours::Prove(site.to_owned()));
+    world.done(company, ManageDomain::Prove(site.to_owned()));
     world.run_for(A_WHILE);
     let check = world
-        .done(customer, domain::Due(None))
+        .done(customer, domain::NextCheck(None))
         .expect("it names a domain");
     assert_eq!(check.claim.domain, site);
-    world.done(customer, Checked(check, Found::Named, Listed::default()));
+    world.done(
+        customer,
+        RecordCheck(check, CheckResult::Named, ListedAddresses::default()),
+    );
 }
 
 fn proven(seed: u64) -> (World, NodeId, NodeId) {
@@ -89,7 +92,7 @@ fn proven(seed: u64) -> (World, NodeId, NodeId) {
 
 fn keys_of(world: &World, node: NodeId) -> Vec<[u8; 32]> {
     world.inspect(node, |tx| {
-        restore_key::recent(tx)
+        restore_key::load_recent(tx)
             .unwrap()
             .iter()
             .map(|restore| restore.key)
@@ -102,11 +105,17 @@ fn looks_for(world: &mut World, node: NodeId, span: Duration, files: &Files) -> 
     let mut left = span;
     let mut count = 0;
     while !left.is_zero() {
-        match world.would_answer(node, Due).unwrap() {
+        match world.would_answer(node, NextKeyCheck).unwrap() {
             Some(look) if look.wait.is_zero() => {
                 let file = files.iter().find(|(site, _)| *site == look.domain);
                 let named = file.map(|(_, keys)| keys.clone()).unwrap_or_default();
-                world.done(node, Looked { look, named });
+                world.done(
+                    node,
+                    RecordKeyCheck {
+                        check: look,
+                        published_keys: named,
+                    },
+                );
                 count += 1;
             }
             next => {
@@ -167,7 +176,7 @@ fn a_published_key_ends_the_pause_within_ten_minutes_and_brings_back_nothing_tha
         Duration::from_secs(5 * 3_600),
         &[(SITE, Vec::new())],
     );
-    let fewest = 5 * 3_600 / usize::try_from(RESTORE_LOOK_EVERY.as_secs()).unwrap();
+    let fewest = 5 * 3_600 / usize::try_from(RESTORE_KEY_POLL_MAX.as_secs()).unwrap();
     assert!((fewest..2 * fewest + 8).contains(&looks), "{looks}");
     assert_eq!(world.peek(shop, alice, CITY), None);
     assert_eq!(
@@ -276,7 +285,7 @@ fn a_thief_cannot_move_her_to_his_own_domain_by_restoring_twice() {
         let stolen = backup(&world, shop);
         world.stop(shop);
         let thief = thief_with(&mut world, stolen);
-        world.done(thief, Ours::Prove("thief.example".to_owned()));
+        world.done(thief, ManageDomain::Prove("thief.example".to_owned()));
         world.run_for(A_WHILE);
         let claimed = world.peer(alice, shop).domain.map(|view| view.domain);
         assert_eq!(
@@ -310,7 +319,7 @@ fn a_backup_that_a_thief_made_of_his_copy_does_not_get_his_key_published() {
 fn a_domain_that_the_company_gave_up_confirms_nothing() {
     let (mut world, alice, shop) = proven(5_405);
     let stolen = backup(&world, shop);
-    world.done(shop, Ours::Remove);
+    world.done(shop, ManageDomain::Remove);
     world.run_for(A_WHILE);
     world.stop(shop);
     let thief = thief_with(&mut world, stolen);
@@ -324,14 +333,16 @@ fn a_file_that_was_fetched_for_the_true_shop_does_not_let_in_who_took_its_place_
     let stolen = backup(&world, shop);
     world.put_back(shop, stolen.clone());
     world.run_for(A_WHILE);
-    let look = world.done(alice, Due).expect("the shop has signed");
+    let look = world
+        .done(alice, NextKeyCheck)
+        .expect("the shop has signed");
     world.stop(shop);
     let thief = thief_with(&mut world, stolen);
     world.done(
         alice,
-        Looked {
-            look,
-            named: keys_of(&world, shop),
+        RecordKeyCheck {
+            check: look,
+            published_keys: keys_of(&world, shop),
         },
     );
     gains_nothing(&mut world, (alice, shop), thief, &[]);
@@ -376,7 +387,7 @@ fn a_company_that_keeps_changing_its_profile_makes_her_look_no_more_often() {
     looks_for(&mut world, alice, A_WHILE, &[]);
     let mut looks = 0;
     for site in ["one.example", "two.example"].repeat(10) {
-        world.done(shop, Ours::Prove(site.to_owned()));
+        world.done(shop, ManageDomain::Prove(site.to_owned()));
         looks += looks_for(&mut world, alice, Duration::from_secs(5), &[]);
     }
     assert!(looks <= 1, "{looks}");
@@ -386,12 +397,15 @@ fn a_company_that_keeps_changing_its_profile_makes_her_look_no_more_often() {
 fn after_the_domain_replaced_its_key_a_stolen_backup_is_never_let_in_by_itself() {
     let (mut world, alice, shop) = proven(5_420);
     let stolen = backup(&world, shop);
-    world.done(shop, Ours::ProveAnew(SITE.to_owned()));
+    world.done(shop, ManageDomain::ProveWithNewKey(SITE.to_owned()));
     world.run_for(A_WHILE);
     let check = world
-        .done(alice, domain::Due(None))
+        .done(alice, domain::NextCheck(None))
         .expect("the new key is to be checked");
-    world.done(alice, Checked(check, Found::Named, Listed::default()));
+    world.done(
+        alice,
+        RecordCheck(check, CheckResult::Named, ListedAddresses::default()),
+    );
     let own = backup(&world, shop);
 
     world.stop(shop);

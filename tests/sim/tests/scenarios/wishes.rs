@@ -7,19 +7,19 @@ use allod_protocol::{
     exchanges::{
         offers::{self, Chosen, Followed, Offered, Wished},
         rights::Right,
-        wishes::{self, Blocked, DealState, Failure, OfferView, WishState},
+        wishes::{self, BlockedDomains, DealFailure, DealState, OfferView, WishState},
     },
     model::{
         answer::{Month, MonthlyAnswers},
-        market::{Area, Category, ComputedAnswer, IntentId, OfferId},
+        market::{Area, Category, ComputedAnswer, OfferId, WishId},
         refusal::{Code, Refusal},
         value::Scalar,
     },
     operations::view,
-    peer::domain::Ours,
-    sharing::terms::{self, Response, clauses::Ready, sets::Sets},
+    peer::domain::ManageDomain,
+    sharing::terms::{self, Response, clauses::PredefinedClause, sets::SetsTask},
     step::{
-        command::{self, ChooseOffer, Direction, Mode, Picked, WithAnswers},
+        command::{self, ChooseOffer, ChosenOffer, Direction, Mode, WithAnswers},
         table::Table,
     },
     wire::{extras::Speaks, offer::Offer},
@@ -46,24 +46,24 @@ pub fn offer(world: &World, shop: NodeId, name: &str) -> Offer {
     trade::offer(name, &[NAME], world.wall(shop).after(DAY))
 }
 
-pub fn found(world: &mut World, person: NodeId, wish: IntentId) -> Vec<OfferView> {
+pub fn found(world: &mut World, person: NodeId, wish: WishId) -> Vec<OfferView> {
     world.settle();
-    world.done(person, wishes::Offers(wish.long()))
+    world.done(person, wishes::ListWishOffers(wish.long()))
 }
 
-pub fn choice(wish: IntentId, offer: OfferId) -> ChooseOffer {
+pub fn choice(wish: WishId, offer: OfferId) -> ChooseOffer {
     ChooseOffer {
         wish,
-        offer: Picked::Held(offer),
+        offer: ChosenOffer::Held(offer),
         only: None,
         terms: None,
-        shunned: Vec::new(),
+        avoided_markets: Vec::new(),
     }
 }
 
-pub fn deal(world: &mut World, person: NodeId, wish: IntentId) -> DealState {
+pub fn deal(world: &mut World, person: NodeId, wish: WishId) -> DealState {
     world
-        .done(person, wishes::Show(wish.long()))
+        .done(person, wishes::ShowWish(wish.long()))
         .deal
         .expect("she chose")
         .state
@@ -77,7 +77,7 @@ pub fn has_seen(world: &World, node: NodeId, text: &str) -> bool {
     )
 }
 
-fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, IntentId) {
+fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, WishId) {
     let mut world = World::seeded(seed);
     let (ana, volt) = world.paired("ana", "volt");
     world.set(ana, NAME, "Anastasia");
@@ -86,9 +86,9 @@ fn customer(seed: u64, terms: Option<&str>) -> (World, NodeId, NodeId, IntentId)
     (world, ana, volt, wish)
 }
 
-fn sending(wish: IntentId, peer: &str) -> wishes::SendTo {
+fn sending(wish: WishId, peer: &str) -> wishes::SendWish {
     let tells = vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(3_000))];
-    wishes::SendTo {
+    wishes::SendWish {
         wish: wish.long(),
         peer: peer.to_owned(),
         tells,
@@ -98,7 +98,7 @@ fn sending(wish: IntentId, peer: &str) -> wishes::SendTo {
 
 fn open_at(world: &mut World, shop: NodeId) -> Vec<offers::PeerWishView> {
     world.settle();
-    world.done(shop, offers::PeerWishes(all())).items
+    world.done(shop, offers::ListPeerWishes(all())).items
 }
 
 fn quote(world: &mut World, shop: NodeId, offer: Offer) -> Result<OfferId, Refusal> {
@@ -132,7 +132,7 @@ fn follow(world: &mut World, person: NodeId, categories: &[Category]) {
 fn save_terms(world: &mut World, node: NodeId, name: &str, clause: &str) {
     world.done(
         node,
-        Sets::New {
+        SetsTask::New {
             name: name.to_owned(),
             clauses: vec![clause.to_owned()],
             replace: true,
@@ -140,7 +140,7 @@ fn save_terms(world: &mut World, node: NodeId, name: &str, clause: &str) {
     );
 }
 
-fn names(world: &mut World, person: NodeId, wish: IntentId) -> Vec<String> {
+fn names(world: &mut World, person: NodeId, wish: WishId) -> Vec<String> {
     let mut names: Vec<String> = found(world, person, wish)
         .into_iter()
         .map(|one| one.offer.name)
@@ -151,7 +151,7 @@ fn names(world: &mut World, person: NodeId, wish: IntentId) -> Vec<String> {
 
 fn chosen_by(world: &mut World, shop: NodeId, offer: OfferId) -> Vec<String> {
     world
-        .done(shop, offers::Show(offer.long()))
+        .done(shop, offers::ShowOffer(offer.long()))
         .chosen_by
         .into_iter()
         .map(|one| one.peer)
@@ -169,7 +169,7 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
         world.done(ana, sending(wish, peer));
     }
     assert_eq!(
-        world.done(ana, wishes::Show(wish.short())).state,
+        world.done(ana, wishes::ShowWish(wish.short())).state,
         WishState::Published
     );
     let at_volt = open_at(&mut world, volt).remove(0);
@@ -193,13 +193,17 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     let seen = found(&mut world, ana, wish);
     assert!(seen.len() == 4 && seen.iter().all(|one| one.takes_terms && one.is_quote));
 
-    let before = [volt, ohm].map(|shop| world.peer(shop, ana).theirs_seq);
+    let before = [volt, ohm].map(|shop| world.peer(shop, ana).their_sequence);
     let picked = seen.iter().find(|one| one.offer.name == "Best").unwrap().id;
     assert!(
         !world.done(ana, choice(wish, picked)),
         "the terms are not signed yet"
     );
-    let at = world.done(ana, wishes::Show(wish.long())).deal.unwrap().at;
+    let at = world
+        .done(ana, wishes::ShowWish(wish.long()))
+        .deal
+        .unwrap()
+        .at;
     world.settle();
     assert_eq!(world.text(watt, ana, NAME), "Anastasia");
     assert_eq!(world.refused(watt, ana, PHONE), Code::NoGrant);
@@ -208,7 +212,7 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     let signed = world
         .done(
             watt,
-            terms::List {
+            terms::ListProposals {
                 peer: None,
                 state: None,
                 page: all(),
@@ -222,12 +226,12 @@ fn the_chosen_company_gets_what_it_asked_under_her_terms_and_the_other_only_an_e
     );
     assert_eq!(chosen_by(&mut world, watt, best), ["ana"]);
     assert_eq!(
-        world.done(ana, wishes::Show(wish.short())).state,
+        world.done(ana, wishes::ShowWish(wish.short())).state,
         WishState::Chosen
     );
 
     assert_eq!(
-        [volt, ohm].map(|shop| world.peer(shop, ana).theirs_seq),
+        [volt, ohm].map(|shop| world.peer(shop, ana).their_sequence),
         [before[0] + 1, before[1]]
     );
     assert!(open_at(&mut world, volt).is_empty());
@@ -247,7 +251,7 @@ fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
         WishState::Queued
     );
     assert_eq!(
-        world.done(ana, wishes::Close(wish.long())).state,
+        world.done(ana, wishes::CloseWish(wish.long())).state,
         WishState::Closed
     );
 
@@ -268,7 +272,7 @@ fn a_wish_that_is_closed_before_it_has_left_tells_nothing() {
 fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all() {
     let (mut world, ana, volt, wish) = customer(31_002, Some(TERMS));
     follow(&mut world, ana, &[Category::Energy]);
-    world.done(volt, offers::Publish(offer(&world, volt, "Plain")));
+    world.done(volt, offers::PublishOffer(offer(&world, volt, "Plain")));
     let plain = found(&mut world, ana, wish).remove(0);
     assert!(!plain.takes_terms);
     assert!(matches!(
@@ -282,10 +286,10 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
         terms: vec![TERMS.to_owned()],
         ..offer(&world, volt, "Plain")
     };
-    let own = world.done(volt, offers::Publish(listed)).id;
+    let own = world.done(volt, offers::PublishOffer(listed)).id;
     let seen = found(&mut world, ana, wish).remove(0).id;
     world.cut(ana, volt);
-    world.done(volt, offers::Withdraw(own.long()));
+    world.done(volt, offers::WithdrawOffer(own.long()));
     world.done(ana, choice(wish, seen));
     world.crash(ana);
     world.start(ana);
@@ -299,7 +303,7 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
     let id = world
         .done(
             volt,
-            terms::List {
+            terms::ListProposals {
                 peer: None,
                 state: None,
                 page: all(),
@@ -307,7 +311,7 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
         )
         .items[0]
         .proposal
-        .shown
+        .shown_id
         .long();
     world.done(
         volt,
@@ -319,15 +323,15 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
     world.settle();
     assert_eq!(
         deal(&mut world, ana, wish),
-        DealState::Failed(Failure::TermsDeclined)
+        DealState::Failed(DealFailure::TermsDeclined)
     );
     assert!(
         world.grants(ana, Direction::Given).is_empty()
             && chosen_by(&mut world, volt, own).is_empty()
     );
 
-    world.done(volt, Sets::Accept(vec![TERMS.to_owned()]));
-    world.done(volt, offers::Publish(offer(&world, volt, "Plain")));
+    world.done(volt, SetsTask::Accept(vec![TERMS.to_owned()]));
+    world.done(volt, offers::PublishOffer(offer(&world, volt, "Plain")));
     let again = found(&mut world, ana, wish).remove(0).id;
     world.done(ana, choice(wish, again));
     world.settle();
@@ -337,10 +341,10 @@ fn nothing_is_lent_against_her_terms_or_when_the_company_declines_them_after_all
 #[test]
 fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
     for why in [
-        Failure::Cancelled,
-        Failure::OfferEnded,
-        Failure::SellerGone,
-        Failure::CannotLend,
+        DealFailure::Cancelled,
+        DealFailure::OfferEnded,
+        DealFailure::SellerGone,
+        DealFailure::CannotLend,
     ] {
         let (mut world, ana, volt, wish) = customer(31_003, Some(TERMS));
         world.done(ana, sending(wish, "volt"));
@@ -359,9 +363,9 @@ fn a_waiting_choice_ends_with_the_wish_the_offer_or_the_relationship() {
         ));
 
         match why {
-            Failure::Cancelled => drop(world.done(ana, wishes::Close(wish.long()))),
-            Failure::SellerGone => world.forget(ana, volt),
-            Failure::CannotLend => world.remove(ana, NAME),
+            DealFailure::Cancelled => drop(world.done(ana, wishes::CloseWish(wish.long()))),
+            DealFailure::SellerGone => world.forget(ana, volt),
+            DealFailure::CannotLend => world.remove(ana, NAME),
             _ => world.run_for(Duration::from_secs(601)),
         }
 
@@ -391,7 +395,11 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
         world.put_back(ana, copy);
         world.run_for(Duration::from_secs(600));
         world.done(ana, choice(wish, seen));
-        let at = world.done(ana, wishes::Show(wish.long())).deal.unwrap().at;
+        let at = world
+            .done(ana, wishes::ShowWish(wish.long()))
+            .deal
+            .unwrap()
+            .at;
         assert_eq!(
             deal(&mut world, ana, wish),
             DealState::AwaitsSeller,
@@ -422,7 +430,7 @@ fn a_late_loan_has_the_end_and_the_terms_that_she_saw() {
             }
         );
         assert_eq!(
-            deal(&mut world, ana, wish) == DealState::Failed(Failure::CannotLend),
+            deal(&mut world, ana, wish) == DealState::Failed(DealFailure::CannotLend),
             is_changed
         );
     }
@@ -433,7 +441,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
     let (mut world, ana, volt, wish) = customer(31_015, None);
     world.done(
         ana,
-        Sets::Default {
+        SetsTask::Default {
             name: TERMS.to_owned(),
             scope: terms::sets::ALL.to_owned(),
         },
@@ -453,7 +461,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
     let id = world
         .done(
             volt,
-            terms::List {
+            terms::ListProposals {
                 peer: None,
                 state: None,
                 page: all(),
@@ -461,7 +469,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
         )
         .items[0]
         .proposal
-        .shown
+        .shown_id
         .long();
 
     world.done(
@@ -475,7 +483,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
     world.done(
         ana,
         terms::Reply {
-            id: hers.proposal.shown.long(),
+            id: hers.proposal.shown_id.long(),
             response: Response::Accept,
         },
     );
@@ -484,7 +492,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
     let seen = found(&mut world, ana, wish).remove(0).id;
     assert_eq!(
         world
-            .done(ana, wishes::Preview(choice(wish, seen)))
+            .done(ana, wishes::PreviewChoice(choice(wish, seen)))
             .terms
             .name,
         TERMS
@@ -496,7 +504,7 @@ fn a_choice_lends_under_the_terms_of_its_preview_and_not_under_an_old_counter_of
     let signed = world
         .done(
             ana,
-            terms::List {
+            terms::ListProposals {
                 peer: None,
                 state: None,
                 page: all(),
@@ -581,11 +589,11 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
     let bob = world.person("bob");
     world.pair(volt, bob);
     world.settle();
-    let before = world.peer(bob, volt).theirs_seq;
-    world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
+    let before = world.peer(bob, volt).their_sequence;
+    world.done(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
     world.done(
         volt,
-        offers::Publish(Offer {
+        offers::PublishOffer(Offer {
             category: Category::Phone,
             ..offer(&world, volt, "Calls")
         }),
@@ -594,18 +602,18 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
         areas: Area::parse("FR-75").into_iter().collect(),
         ..offer(&world, volt, "Paris")
     };
-    world.done(volt, offers::Publish(paris));
+    world.done(volt, offers::PublishOffer(paris));
     assert!(names(&mut world, ana, wish).is_empty());
     follow(&mut world, ana, &[Category::Energy]);
     let old = found(&mut world, ana, wish).remove(0).id;
-    assert_eq!(world.done(ana, wishes::Follows)[0].offers.len(), 2);
+    assert_eq!(world.done(ana, wishes::ListFollowed)[0].offers.len(), 2);
 
     let night = world
-        .done(volt, offers::Publish(offer(&world, volt, "Night")))
+        .done(volt, offers::PublishOffer(offer(&world, volt, "Night")))
         .id;
     world.done(
         volt,
-        offers::Publish(trade::offer(
+        offers::PublishOffer(trade::offer(
             "Flat",
             &[NAME, PHONE],
             world.wall(volt).after(DAY),
@@ -616,21 +624,21 @@ fn only_followers_get_standing_offers_with_their_replacements_and_withdrawals() 
         world.outcome(ana, choice(wish, old)),
         Err(Refusal::NoSuchOffer { .. })
     ));
-    world.done(volt, offers::Withdraw(night.short()));
+    world.done(volt, offers::WithdrawOffer(night.short()));
     assert_eq!(names(&mut world, ana, wish), ["Flat"]);
-    assert_eq!(world.peer(bob, volt).theirs_seq, before);
+    assert_eq!(world.peer(bob, volt).their_sequence, before);
 
-    world.done(volt, Ours::Prove("shop.volt.example".to_owned()));
-    world.done(ana, Blocked::Add("Volt.example".to_owned()));
+    world.done(volt, ManageDomain::Prove("shop.volt.example".to_owned()));
+    world.done(ana, BlockedDomains::Add("Volt.example".to_owned()));
     assert!(names(&mut world, ana, wish).is_empty());
     follow(&mut world, ana, &[]);
     world.settle();
-    let before = world.peer(ana, volt).theirs_seq;
-    world.done(volt, offers::Publish(offer(&world, volt, "Late")));
+    let before = world.peer(ana, volt).their_sequence;
+    world.done(volt, offers::PublishOffer(offer(&world, volt, "Late")));
     world.settle();
     assert_eq!(
         (
-            world.peer(ana, volt).theirs_seq,
+            world.peer(ana, volt).their_sequence,
             world.rows(ana, Table::FollowedOffers)
         ),
         (before, 0)
@@ -649,7 +657,7 @@ fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_cras
         follow(&mut world, *person, &Vec::from_iter(Category::iter()));
     }
 
-    world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
+    world.done(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
     world.crash(volt);
     world.start(volt);
     world.run_for(Duration::from_secs(60));
@@ -664,7 +672,7 @@ fn more_followers_than_one_step_takes_all_get_an_offer_although_the_company_cras
 fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_ends() {
     let (mut world, ana, volt, wish) = customer(31_007, None);
     let flat = world
-        .done(volt, offers::Publish(offer(&world, volt, "Flat")))
+        .done(volt, offers::PublishOffer(offer(&world, volt, "Flat")))
         .id;
     let copy = backup(&world, volt);
     follow(&mut world, ana, &[Category::Energy]);
@@ -673,7 +681,7 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
     assert!(world.done(ana, choice(first, seen)));
 
     world.done(ana, sending(wish, "volt"));
-    world.done(volt, offers::Publish(offer(&world, volt, "Lost")));
+    world.done(volt, offers::PublishOffer(offer(&world, volt, "Lost")));
     quoted(&mut world, volt, "Lost too");
     assert_eq!(names(&mut world, ana, wish).len(), 3);
 
@@ -688,7 +696,10 @@ fn a_restored_company_gets_the_following_and_the_choice_again_and_what_it_lost_e
     assert_eq!(names(&mut world, ana, wish), ["Flat"]);
     assert!(
         open_at(&mut world, volt).is_empty()
-            && world.done(ana, wishes::Show(wish.long())).sent.is_empty()
+            && world
+                .done(ana, wishes::ShowWish(wish.long()))
+                .sent
+                .is_empty()
     );
     assert_eq!(chosen_by(&mut world, volt, flat), ["ana"]);
 }
@@ -702,7 +713,7 @@ fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() 
     follow(&mut world, ana, &[Category::Energy]);
     world.settle();
     let copy = backup(&world, ana);
-    world.done(ana, wishes::Close(closed.long()));
+    world.done(ana, wishes::CloseWish(closed.long()));
     follow(&mut world, ana, &[]);
     quoted(&mut world, volt, "Quote");
     let later = world.done(ana, trade::wish(None)).id;
@@ -712,29 +723,29 @@ fn a_restored_person_revives_nothing_that_she_ended_and_gets_her_quotes_again() 
     assert_eq!(open_at(&mut world, volt).len(), 1);
     assert_eq!(names(&mut world, ana, kept), ["Quote"]);
     assert_eq!(
-        world.done(ana, wishes::Show(closed.long())).state,
+        world.done(ana, wishes::ShowWish(closed.long())).state,
         WishState::Private
     );
-    assert!(world.done(ana, wishes::Follows).is_empty());
+    assert!(world.done(ana, wishes::ListFollowed).is_empty());
 }
 
 #[test]
 fn a_choice_that_she_cancelled_after_her_backup_lends_nothing() {
     let (mut world, ana, volt, wish) = customer(31_013, Some(TERMS));
-    world.done(volt, Sets::Accept(vec![TERMS.to_owned()]));
+    world.done(volt, SetsTask::Accept(vec![TERMS.to_owned()]));
     world.done(ana, sending(wish, "volt"));
     quoted(&mut world, volt, "Quote");
     let seen = found(&mut world, ana, wish).remove(0).id;
     world.stop(volt);
     world.done(ana, choice(wish, seen));
     let copy = backup(&world, ana);
-    world.done(ana, wishes::Close(wish.long()));
+    world.done(ana, wishes::CloseWish(wish.long()));
     world.put_back(ana, copy);
     world.start(volt);
     world.run_for(Duration::from_secs(600));
     assert_eq!(
         deal(&mut world, ana, wish),
-        DealState::Failed(Failure::Cancelled)
+        DealState::Failed(DealFailure::Cancelled)
     );
     assert!(world.grants(volt, Direction::Held).is_empty());
 }
@@ -745,7 +756,7 @@ fn the_end_of_a_relationship_or_of_their_time_leaves_no_wishes_and_offers() {
         let (mut world, ana, volt, wish) = customer(31_009, None);
         world.done(ana, sending(wish, "volt"));
         follow(&mut world, ana, &[Category::Energy]);
-        world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
+        world.done(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
         quoted(&mut world, volt, "Quote");
         assert_eq!(names(&mut world, ana, wish).len(), 2);
 
@@ -788,7 +799,7 @@ fn a_lying_company_cannot_push_offers_or_change_the_one_that_she_saw() {
     world.done(ana, sending(wish, "volt"));
     let theirs = open_at(&mut world, volt)[0].id;
     let mut evil = Evil::takes_over(&mut world, volt, ana);
-    let mut offers = |world: &mut World, id: u8, wish: Option<IntentId>, asks: &[&str]| {
+    let mut offers = |world: &mut World, id: u8, wish: Option<WishId>, asks: &[&str]| {
         let offer = Offer {
             issued: world.wall(volt),
             ..trade::offer("Offer", asks, world.wall(volt).after(DAY))
@@ -849,7 +860,7 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
     world.pair(volt, eve);
     world.done(ana, sending(wish, "volt"));
     let hers = quoted(&mut world, volt, "For Ana");
-    world.done(volt, offers::Publish(offer(&world, volt, "Flat")));
+    world.done(volt, offers::PublishOffer(offer(&world, volt, "Flat")));
     let mut evil = Evil::takes_over(&mut world, eve, volt);
     evil.tells(
         &mut world,
@@ -862,8 +873,12 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
     assert!(chosen_by(&mut world, volt, hers).is_empty());
 
     let area = Area::parse("FR").unwrap();
-    let terms = vec![Ready::named("no-sharing").unwrap().clause()];
-    let before = world.peer(volt, eve).mine_seq;
+    let terms = vec![
+        PredefinedClause::by_keyword("no-sharing")
+            .unwrap()
+            .to_clause(),
+    ];
+    let before = world.peer(volt, eve).our_sequence;
     for id in 0..60 {
         let area = area.clone();
         let terms = terms.clone();
@@ -881,7 +896,7 @@ fn a_lying_customer_cannot_flood_a_company_or_choose_anothers_quote() {
     }
     assert_eq!(open_at(&mut world, volt).len(), 1 + 48);
     assert_eq!(
-        world.peer(volt, eve).mine_seq,
+        world.peer(volt, eve).our_sequence,
         before + 4,
         "it answers eight changes of mind a day"
     );
@@ -909,9 +924,9 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
     assert_eq!(world.outcome(ana, following).err(), too_old);
 
     follow(&mut world, ana, &[]);
-    assert!(world.done(ana, wishes::Follows).is_empty());
+    assert!(world.done(ana, wishes::ListFollowed).is_empty());
     assert_eq!(
-        world.done(ana, wishes::Show(wish.long())).state,
+        world.done(ana, wishes::ShowWish(wish.long())).state,
         WishState::Private
     );
 }
@@ -971,9 +986,14 @@ fn a_company_keeps_a_wish_for_33_days_at_most_even_if_the_customers_clock_was_ah
     world.run_for(34 * DAY);
     assert!(open_at(&mut world, volt).is_empty());
     // The end of a wish that the company no longer knows does no harm.
-    assert!(world.done(ana, wishes::Show(wish.long())).ended.is_none());
+    assert!(
+        world
+            .done(ana, wishes::ShowWish(wish.long()))
+            .ended
+            .is_none()
+    );
 
-    world.done(ana, wishes::Close(wish.long()));
+    world.done(ana, wishes::CloseWish(wish.long()));
     world.settle();
     assert_eq!(world.peer(ana, volt).queued, 0);
     world.verify(volt);

@@ -316,7 +316,7 @@ impl Crowd {
                 self.step(customer, Event::VaultReplaced);
                 return None;
             }
-            Effect::Happened(_)
+            Effect::Notify(_)
             | Effect::Market(_)
             | Effect::Publish { .. }
             | Effect::Subscribe { .. } => return None,

@@ -7,7 +7,7 @@ use allod_harness::free_port;
 use allod_protocol::{
     exchanges::threads,
     operations::view,
-    step::command::{self, Mode, PairingStage, PeerState, PeerView, Purge, WordsAre},
+    step::command::{self, Mode, PairingStage, PeerState, PeerView, PurgeState, WordsComparison},
 };
 use allod_store::EngineName;
 use serde_json::{Value, json};
@@ -127,7 +127,7 @@ impl Shop {
                 customer,
                 command::Confirm {
                     id: theirs.id,
-                    words: WordsAre::TheSame,
+                    words: WordsComparison::Same,
                 },
             );
             lent.push((customer, text(&ours["peer"])));
@@ -181,7 +181,7 @@ impl Shop {
         for customer in customers.clone() {
             self.crowd.give(
                 customer,
-                threads::Write {
+                threads::WriteMessage {
                     peer: SHOP.to_owned(),
                     text: "Is it on its way?".to_owned(),
                 },
@@ -243,7 +243,7 @@ impl Shop {
 
         let confirmed = self
             .crowd
-            .until(|crowd| (purge(crowd) == Purge::Confirmed).then_some(()));
+            .until(|crowd| (purge(crowd) == PurgeState::Confirmed).then_some(()));
         confirmed.map_err(|why| format!("customer {customer} takes back: {why}"))
     }
 

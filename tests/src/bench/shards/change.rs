@@ -45,7 +45,7 @@ pub(super) fn measure(company: &Company) {
             .expect("the server runs");
     }
     shard
-        .seize(&shard.database().shards().expect("the server runs")[0])
+        .seize(&shard.database().load_shards().expect("the server runs")[0])
         .expect("nobody else writes");
     let sled = allod_store::open(
         EngineName::Sled,

@@ -6,7 +6,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use allod_crypto::{Domain, Padding, Vault, seal_behind};
+use allod_crypto::{Domain, Padding, Vault, seal_with_prefix};
 use allod_protocol::{
     model::{
         id::{GrantId, RelationshipId},
@@ -14,7 +14,7 @@ use allod_protocol::{
     },
     peer::{
         case::Case,
-        chosen::Chosen,
+        chosen_labels::ChosenLabels,
         relationship::{PeerRef, Relationship},
     },
     sharing::{feed, grant::Grant},
@@ -26,7 +26,7 @@ use allod_protocol::{
 };
 use allod_store::{
     MemoryStore,
-    postgres::{PostgresStore, Watched},
+    postgres::{PostgresStore, WatchOutcome},
 };
 use getrandom::SysRng;
 use rand_core::UnwrapErr;
@@ -44,7 +44,7 @@ const NOT_COPIED: [Table; 6] = [
     Table::Activity,
     Table::Invitations,
     Table::Jobs,
-    Table::Ends,
+    Table::Deadlines,
 ];
 
 type Id = [u8; 16];
@@ -77,13 +77,13 @@ pub fn make(company: &Company, real: usize, all: usize) -> Result<(), String> {
         .stop()
         .map_err(|ended| format!("the daemon did not stop in order: {ended:?}"))?;
     let shard = company.shard();
-    let Ok(Watched::TakenOver(vault)) = shard.watch() else {
+    let Ok(WatchOutcome::TakenOver(vault)) = shard.try_take_over() else {
         return Err("the shard was not released".to_owned());
     };
 
     let vault = Vault::read(&vault)
         .expect("it is a vault")
-        .unlock_open()
+        .unlock_unprotected()
         .expect("it has no passphrase");
     let cloned = clone_all(&mut PostgresStore::new(shard.clone()), &vault, all - real);
     shard.release();
@@ -103,7 +103,7 @@ fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), S
     let nothing = MemoryStore::new();
     let mut meta = Batch::new();
     let keep_meta = |key: &[u8], value: &[u8], meta: &mut Batch| {
-        if Table::of(key) == Some(Table::Meta) {
+        if Table::from_key(key) == Some(Table::Meta) {
             meta.put(key.to_vec(), value.to_vec());
         }
     };
@@ -130,9 +130,9 @@ fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), S
 fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>, StoreFault> {
     let mut all = Vec::new();
     let mut owners = BTreeMap::new();
-    for peer in Relationship::all(tx)? {
+    for peer in Relationship::load_all(tx)? {
         let id = peer.id;
-        let grant = Grant::open_with(tx, peer.id)?[0].id;
+        let grant = Grant::load_open_with(tx, peer.id)?[0].id;
         let keys = &peer.key_sets[0];
         let hint = Key::hint_key(id);
         let (_, hint) = open_row(
@@ -145,7 +145,11 @@ fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>
             keys.their_route.into(),
             hint[8..24].try_into().expect("it is sixteen"),
         ];
-        let scoped: [Id; 3] = [peer.my_log.into(), peer.their_log.into(), grant.into()];
+        let scoped: [Id; 3] = [
+            peer.my_first_log.into(),
+            peer.their_first_log.into(),
+            grant.into(),
+        ];
         let marks = scoped
             .map(|scoped| *id.scope(scoped).as_bytes())
             .into_iter()
@@ -162,7 +166,7 @@ fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>
     }
 
     for (key, value) in stored {
-        let Some(table) = Table::of(key).filter(|table| !NOT_COPIED.contains(table)) else {
+        let Some(table) = Table::from_key(key).filter(|table| !NOT_COPIED.contains(table)) else {
             continue;
         };
 
@@ -201,9 +205,9 @@ impl Original {
         changes.push((self.id.into(), id.into()));
 
         for (key, plain) in &self.rows {
-            let table = Table::of(key).expect("it was read from one");
+            let table = Table::from_key(key).expect("it was read from one");
             let key = if table == Table::GrantIds {
-                Key::grant_id(shown)
+                Key::shown_grant_id(shown)
             } else {
                 Key::from_stored(changed(key, &changes))
             };
@@ -213,13 +217,13 @@ impl Original {
                     continue;
                 }
                 Sealing::Padded => Padding::Padme,
-                Sealing::Tight => Padding::None,
+                Sealing::Unpadded => Padding::None,
             };
             let bucket = vault.bucket(key.bucket());
             let plain = changed(plain, &changes);
             let generation = bucket.generation().to_le_bytes();
 
-            let stored = seal_behind(
+            let stored = seal_with_prefix(
                 &generation,
                 bucket.key(),
                 Domain::Row,
@@ -232,17 +236,21 @@ impl Original {
         }
 
         let mut peer = Relationship::load(tx, id)?;
-        let grant = Grant::open_with(tx, id)?.remove(0);
+        let grant = Grant::load_open_with(tx, id)?.remove(0);
         peer.petname = format!("{} {clone}", peer.their_profile.name);
         tx.put(&Key::petname(tx.petname_tag(&peer.petname)), &PeerRef(id));
         tx.put(&Key::relationship(id), &peer);
-        Grant { shown, ..grant }.save(tx);
-        Chosen {
+        Grant {
+            shown_id: shown,
+            ..grant
+        }
+        .save(tx);
+        ChosenLabels {
             customer: Some(number(clone)),
-            ..Chosen::default()
+            ..ChosenLabels::default()
         }
         .save(tx, id)?;
-        feed::list(tx, id)
+        feed::move_to_end(tx, id)
     }
 }
 

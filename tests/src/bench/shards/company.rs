@@ -13,7 +13,7 @@ use std::{
 
 use allod_harness::{Gateway, Outcome, Postgres, free_port};
 use allod_protocol::sharing::mirror::DatabaseUrl;
-use allod_store::postgres::{Database, Pace, Secret, Shard, Target};
+use allod_store::postgres::{Database, DatabaseTarget, LeaseTiming, Secret, Shard};
 
 use crate::{
     bench::node::Dir,
@@ -113,10 +113,10 @@ impl Company {
 
     /// The store, for this process. It is made if there is none.
     pub fn database(&self) -> Arc<Database> {
-        let target = Target::parse(&DatabaseUrl(self.postgres.url())).expect("it is a URL");
+        let target = DatabaseTarget::parse(&DatabaseUrl(self.postgres.url())).expect("it is a URL");
         Database::create(
             target,
-            Secret::of(SECRET.as_bytes()).expect("it is long enough"),
+            Secret::from_file_content(SECRET.as_bytes()).expect("it is long enough"),
         )
         .expect("the server runs")
     }
@@ -125,7 +125,7 @@ impl Company {
     pub fn shard(&self) -> Arc<Shard> {
         let home = self.home();
         fs::create_dir(&home).expect("the directory is ours");
-        Shard::new(self.database(), 0, &home, Pace::default()).expect("the home is new")
+        Shard::new(self.database(), 0, &home, LeaseTiming::default()).expect("the home is new")
     }
 
     /// Saves the database's files in a new directory. No node may run.

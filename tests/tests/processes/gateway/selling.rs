@@ -60,7 +60,12 @@ fn a_pricing_program_hears_of_a_wish_and_quotes_and_reads_nothing_else_of_the_cu
     ];
     assert_eq!(queries.map(count), [0, 1, 0, 0, 0]);
 
-    let van = json!({ "name": "Van", "category": "moving", "areas": ["FR"], "price": { "currency": "EUR", "once": "810" } });
+    let van = json!({
+        "name": "Van",
+        "category": "moving",
+        "areas": ["FR"],
+        "price": { "currency": "EUR", "once": "810" }
+    });
     let standing = format!(
         "/v1/offers/{}",
         text(&ok("POST /v1/offers", van.clone())["offer"])

@@ -17,9 +17,9 @@ use super::{
 const SCOPES: &str = "crm --system crm --scope connect ask feed rights read:delivery";
 
 fn shard_of(id: &str) -> u8 {
-    let id = RelationshipId::whole(id)
+    let id = RelationshipId::parse(id)
         .map(<[u8; 16]>::from)
-        .or(InvitationId::whole(id).map(Into::into));
+        .or(InvitationId::parse(id).map(Into::into));
     id.expect("a whole id")[15]
 }
 

@@ -171,7 +171,7 @@ fn protect_as_an_earlier_version(phone: &Browser, passphrase: &str) {
         ))
     };
     let stored: Vec<u8> = serde_json::from_value(with_rows("rows.get(key)")).unwrap();
-    let mut vault = Vault::read(&stored).unwrap().unlock_open().unwrap();
+    let mut vault = Vault::read(&stored).unwrap().unlock_unprotected().unwrap();
     vault.set_passphrase(Protection::Passphrase(passphrase.as_bytes()), &mut rng());
     with_rows(&format!(
         "rows.put(new Uint8Array({}), key)",
@@ -193,7 +193,9 @@ fn gifts_do_not_fill_a_phone_that_has_little_room_and_she_still_takes_back() {
     phone.devtools("Storage.overrideQuotaForOrigin", quota);
     counter.open(&phone);
 
-    crate::market_backup::give_megabytes(&counter.shop, ANA, 5);
+    // A name that she chose herself can't say whom a record is about.
+    let customer = counter.shop.does(&format!("peers show {ANA}"));
+    crate::market_backup::give_megabytes(&counter.shop, customer["id"].as_str().unwrap(), 5);
     counter.open(&phone);
     take_back(&phone);
     counter.shop.awaits_refusal(STREET, ANA, "revoked");

@@ -7,10 +7,10 @@ use allod_core::failure::NodeRefusal;
 use allod_formats::import::{Format, Records};
 use allod_protocol::{
     model::value::Value,
-    step::command::{self, Compared, ImportPage, ImportSoFar},
+    step::command::{self, FieldComparison, ImportPage, ImportProgress},
 };
 
-use super::writing::{Placed, next_page};
+use super::writing::{QueuedRecord, take_page};
 use crate::server::{Api, Reply};
 
 /// A file that changes fewer values of a field is a correction, however few it repeats.
@@ -21,7 +21,7 @@ const REPLACED_MIN: u64 = 3;
 const COMPARED_MAX: usize = 400;
 /// These say when a program last saved a record, or how it numbers it. They may change with each
 /// export.
-const STAMPS: [&str; 6] = [
+const VOLATILE_FIELDS: [&str; 6] = [
     "revised",
     "last_modified",
     "sequence",
@@ -32,14 +32,14 @@ const STAMPS: [&str; 6] = [
 const EXAMPLE_MAX_CHARS: usize = 60;
 
 /// The refusal of a file that would replace most known values of a field, or any value of a bill.
-pub async fn contradiction(
+pub async fn find_contradiction(
     api: &Api,
     format: Format,
     records: &Records,
 ) -> Reply<Option<NodeRefusal>> {
     // Each export of health data holds newer sums for the same days, and a paper is named by its
     // content.
-    if format == Format::AppleHealth || format.is_paper() {
+    if format == Format::AppleHealth || format.is_document() {
         return Ok(None);
     }
 
@@ -63,8 +63,10 @@ pub async fn contradiction(
 }
 
 /// Whether the file replaces most of the known values of the field with this name.
-fn replaces_most(name: &str, field: &Compared) -> bool {
-    field.replaced >= REPLACED_MIN && field.replaced * 2 > field.known && !STAMPS.contains(&name)
+fn replaces_most(name: &str, field: &FieldComparison) -> bool {
+    field.replaced >= REPLACED_MIN
+        && field.replaced * 2 > field.known
+        && !VOLATILE_FIELDS.contains(&name)
 }
 
 /// Imports the records at `indexes` as a dry run. Returns the refusal for the field with the most
@@ -73,19 +75,19 @@ async fn compare(
     api: &Api,
     records: &Records,
     indexes: impl Iterator<Item = usize>,
-    is_contradicted: impl Fn(&str, &Compared) -> bool,
+    is_contradicted: impl Fn(&str, &FieldComparison) -> bool,
 ) -> Reply<Option<NodeRefusal>> {
-    let order: Vec<Placed> = indexes
+    let order: Vec<QueuedRecord> = indexes
         .filter_map(|index| Some((u32::try_from(index).ok()?, None)))
         .collect();
     let mut rest = &order[..];
-    let mut so_far = ImportSoFar::default();
-    let mut totals = BTreeMap::<_, Compared>::new();
+    let mut so_far = ImportProgress::default();
+    let mut totals = BTreeMap::<_, FieldComparison>::new();
     while !rest.is_empty() {
         let page = ImportPage {
             dry_run: true,
-            so_far,
-            ..next_page(records, &mut rest, None)
+            progress: so_far,
+            ..take_page(records, &mut rest, None)
         };
         let view = api.output(command::Import { page }).await?;
         for (name, compared) in view.compared {
@@ -94,7 +96,7 @@ async fn compare(
             total.replaced += compared.replaced;
             total.example = total.example.take().or(compared.example);
         }
-        so_far = view.so_far;
+        so_far = view.progress;
     }
 
     let worst = totals
@@ -105,7 +107,7 @@ async fn compare(
 }
 
 /// The refusal that shows one of the replaced values of a field.
-fn refusal_for(field: String, compared: Compared) -> Option<NodeRefusal> {
+fn refusal_for(field: String, compared: FieldComparison) -> Option<NodeRefusal> {
     let (stored, imported) = compared.example?;
     let shorten = |value: Value| value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
     Some(NodeRefusal::ImportContradicts {

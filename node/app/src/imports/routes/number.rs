@@ -11,21 +11,21 @@ use allod_protocol::{
         path::{FieldName, ID_FIELD},
         value::Value,
     },
-    operations::customer_list::{NUMBER, WithNumbers},
+    operations::customer_list::{FindByNumbers, NUMBER_FIELD},
 };
 
 use crate::server::{Api, Reply};
 
 /// How many rows are looked through for columns, how many values of each are shown, and how much of
 /// each value.
-const ROWS_SEEN: usize = 200;
-const EXAMPLES: usize = 3;
+const ROWS_SAMPLED: usize = 200;
+const EXAMPLES_MAX: usize = 3;
 const EXAMPLE_MAX_CHARS: usize = 40;
 /// How many numbers the engine looks up in one step.
 const NUMBERS_PER_STEP: usize = 1_000;
 
 /// The columns of a table, if all its rows are contacts.
-pub(super) fn columns(
+pub(super) fn list_columns(
     format: Format,
     records: &Records,
     titles: &[(String, FieldName)],
@@ -36,13 +36,17 @@ pub(super) fn columns(
         .all(|kind| kind.as_str() == "contact");
 
     let mut columns: Vec<ListColumnJson> = Vec::new();
-    for (name, value) in records.iter().take(ROWS_SEEN).flat_map(|item| item.fields) {
+    for (name, value) in records
+        .iter()
+        .take(ROWS_SAMPLED)
+        .flat_map(|item| item.fields)
+    {
         let example = value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
         match columns
             .iter_mut()
             .find(|known| known.column == name.as_str())
         {
-            Some(known) if known.examples.len() < EXAMPLES => known.examples.push(example),
+            Some(known) if known.examples.len() < EXAMPLES_MAX => known.examples.push(example),
             Some(_) => {}
             None => {
                 let title = titles
@@ -66,9 +70,13 @@ pub(super) fn columns(
 /// rows have one.
 ///
 /// `column` is a title or the field that it became.
-pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Reply<u64> {
+pub(super) async fn link_to_customers(
+    api: &Api,
+    column: &str,
+    records: &mut Records,
+) -> Reply<u64> {
     // A record's own id is no column, so a column of that name is stored under another.
-    let field_name = match import::field_name(column).as_str() {
+    let field_name = match import::derive_field_name(column).as_str() {
         ID_FIELD => "source_id".to_owned(),
         // This is also the name of a title without any letter.
         "note" => String::new(),
@@ -84,7 +92,7 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Repl
         .iter()
         .filter_map(|item| number_of(&item.fields))
         .collect();
-    let customers = with_numbers(api, &numbers).await?;
+    let customers = find_customers(api, &numbers).await?;
 
     if numbers.is_empty() {
         return Err(NodeRefusal::ImportNoColumn {
@@ -99,9 +107,10 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Repl
         let Some(number) = number_of(&item.fields) else {
             return;
         };
-        item.fields.retain(|(name, _)| name.as_str() != NUMBER);
+        item.fields
+            .retain(|(name, _)| name.as_str() != NUMBER_FIELD);
         item.fields.push((
-            FieldName::parse(NUMBER).expect("a plain name"),
+            FieldName::parse(NUMBER_FIELD).expect("a plain name"),
             Value::text(number),
         ));
         item.about = customers.next().flatten().or(item.about.take());
@@ -110,11 +119,11 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Repl
 }
 
 /// The whole id of each number's customer, where exactly one has it.
-async fn with_numbers(api: &Api, numbers: &[String]) -> Reply<Vec<Option<String>>> {
+async fn find_customers(api: &Api, numbers: &[String]) -> Reply<Vec<Option<String>>> {
     // A person's home refuses even where there are no numbers.
-    let mut found = api.output(WithNumbers(Vec::new())).await?;
+    let mut found = api.output(FindByNumbers(Vec::new())).await?;
     for batch in numbers.chunks(NUMBERS_PER_STEP) {
-        found.extend(api.output(WithNumbers(batch.to_vec())).await?);
+        found.extend(api.output(FindByNumbers(batch.to_vec())).await?);
     }
     Ok(found.into_iter().map(|id| id.map(|id| id.long())).collect())
 }

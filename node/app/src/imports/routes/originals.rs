@@ -9,7 +9,7 @@ use allod_protocol::{
     step::command,
 };
 
-use super::Writing;
+use super::ImportWriter;
 use crate::{
     files,
     server::{Api, Reply},
@@ -17,13 +17,13 @@ use crate::{
 
 /// Whether these are the records of a paper that is neither a bill nor a credit note.
 #[must_use]
-pub fn is_no_bill(format: Format, records: &Records) -> bool {
+pub fn is_other_paper(format: Format, records: &Records) -> bool {
     let mut fields = records.iter().flat_map(|item| item.fields);
-    format.is_paper()
+    format.is_document()
         && fields.any(|(name, value)| name.as_str() == "category" && value == Value::text("other"))
 }
 
-impl Writing {
+impl ImportWriter {
     /// Stores a paper, and then its record. One that is known keeps its record, with what the
     /// person or a mail added.
     pub async fn write_paper(
@@ -36,14 +36,14 @@ impl Writing {
         let stored = if self.dry_run {
             None
         } else {
-            Some(files::put(api, &self.name, bytes).await?)
+            Some(files::store_file(api, &self.name, bytes).await?)
         };
         let fingerprint = match &stored {
             Some(stored) => stored.fingerprint.clone(),
             None => files::fingerprint(bytes),
         };
 
-        let record = Path::Record(paper::record_of(&fingerprint));
+        let record = Path::Record(paper::record_path_for(&fingerprint));
         let existing = api.find(command::Get::new(vec![record], None)).await?;
         if existing.is_some() {
             let format = format.as_str().to_owned();
@@ -66,12 +66,12 @@ impl Writing {
 
     /// Stores an original of an export, unread. Its record came before it, and says what the person
     /// made of it.
-    pub(super) async fn return_original(self, api: &Api, bytes: &[u8]) -> Reply<ImportedJson> {
+    pub(super) async fn restore_original(self, api: &Api, bytes: &[u8]) -> Reply<ImportedJson> {
         if !self.dry_run {
             if !files::is_named(api, &files::fingerprint(bytes)).await? {
                 return Err(NodeRefusal::FileUnnamed {}.into());
             }
-            files::put(api, &self.name, bytes).await?;
+            files::store_file(api, &self.name, bytes).await?;
         }
         Ok(ImportedJson {
             format: ZIP_FORMAT.to_owned(),

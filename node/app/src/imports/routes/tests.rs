@@ -1,9 +1,9 @@
 //! Tests of how an import is cut into pages.
 
-use allod_formats::import::{Identity, ImportItem};
+use allod_formats::import::{ImportItem, RecordIdentity};
 use allod_protocol::model::{path::FieldName, value::Value};
 
-use super::writing::next_page;
+use super::writing::take_page;
 
 fn record(number: usize, fields: usize, value_bytes: usize) -> ImportItem {
     let field = |field| {
@@ -15,7 +15,7 @@ fn record(number: usize, fields: usize, value_bytes: usize) -> ImportItem {
     ImportItem {
         record: format!("contact/{number}").parse().unwrap(),
         fields: (0..fields).map(field).collect(),
-        identity: Identity::default(),
+        identity: RecordIdentity::default(),
         about: None,
     }
 }
@@ -30,7 +30,7 @@ fn sizes(records: Vec<ImportItem>) -> Vec<usize> {
 
     // Only settled records can be written whole, so no page grows here.
     std::iter::from_fn(|| {
-        (!rest.is_empty()).then(|| next_page(&records, &mut rest, Some(9)).items.len())
+        (!rest.is_empty()).then(|| take_page(&records, &mut rest, Some(9)).items.len())
     })
     .collect()
 }
@@ -67,7 +67,7 @@ fn a_file_cannot_say_who_sent_a_document_or_that_it_is_paid() {
     let mut records = [forged].into_iter().collect();
     super::strip_origins(&mut records);
     assert_eq!(
-        next_page(&records, &mut &[(0, None)][..], Some(9)).items[0]
+        take_page(&records, &mut &[(0, None)][..], Some(9)).items[0]
             .fields
             .len(),
         1

@@ -12,12 +12,12 @@ use allod_platform::process;
 use allod_protocol::{
     model::{
         id::ImportId,
-        limits::{BROUGHT_MAX, HELD_BACK_MAX, IMPORT_STEPS_MIN},
+        limits::{HELD_BACK_MAX, IMPORT_LISTED_MAX, IMPORT_STEPS_MIN},
     },
-    operations::import::{Plan, Tagging},
+    operations::import::{Plan, TagItems},
     step::command::{
         self, AboutOtherView, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage,
-        ImportSoFar, ImportedView, Settled,
+        ImportProgress, ImportedView, PlannedRecord,
     },
 };
 
@@ -36,18 +36,18 @@ const UNPLANNED_MAX: usize = 1_000;
 const TAGGED_MAX: usize = 2_000;
 
 /// The index of a record in its file, and what the plan has settled about it.
-pub(super) type Placed = (u32, Option<Settled>);
+pub(super) type QueuedRecord = (u32, Option<PlannedRecord>);
 
 /// How the records of one file are written.
-pub struct Writing {
+pub struct ImportWriter {
     pub name: String,
     pub import: Option<ImportId>,
     pub dry_run: bool,
     /// Whether values that peers hold may change.
-    pub yes: bool,
+    pub may_change_lent: bool,
 }
 
-impl Writing {
+impl ImportWriter {
     /// Writes the records, after the person's own card if there is one. Of records with the same
     /// identity, only the newest is written.
     pub async fn write(
@@ -59,14 +59,14 @@ impl Writing {
     ) -> Reply<ImportedJson> {
         let total_read = records.len();
         let records = blocking(move || {
-            records.keep_newest();
+            records.drop_superseded();
             Ok(records)
         });
         let records = records.await?;
         let superseded = (total_read - records.len()) as u64;
 
         let mut total = ImportedView {
-            so_far: ImportSoFar::of(self.import),
+            progress: ImportProgress::new(self.import),
             ..ImportedView::default()
         };
 
@@ -76,15 +76,15 @@ impl Writing {
                 is_me: true,
                 ..ImportPage::default()
             };
-            self.send(api, page, &mut total).await?;
+            self.write_page(api, page, &mut total).await?;
         }
 
-        let order = plan(api, &records, self.dry_run).await?;
+        let order = plan_order(api, &records, self.dry_run).await?;
         let mut rest = &order[..];
         let mut whole_max = None;
         while !rest.is_empty() {
-            let page = next_page(&records, &mut rest, whole_max);
-            let were_whole = self.send(api, page, &mut total).await?;
+            let page = take_page(&records, &mut rest, whole_max);
+            let were_whole = self.write_page(api, page, &mut total).await?;
             whole_max = were_whole.then_some(order.len() / IMPORT_STEPS_MIN);
         }
 
@@ -95,7 +95,7 @@ impl Writing {
         let _ = tokio::task::spawn_blocking(release_memory).await;
 
         if !self.dry_run && total.counts.records <= SUMMED_RECORDS_MAX {
-            tokio::spawn(books::prepare(api.clone()));
+            tokio::spawn(books::warm_up(api.clone()));
         }
 
         let ImportCounts {
@@ -106,24 +106,29 @@ impl Writing {
         } = total.counts;
         let about_others = total.about_others;
         Ok(ImportedJson {
-            import: total.so_far.import.map(|import| import.long()),
+            import: total.progress.import.map(|import| import.long()),
             format: format.to_owned(),
             records: records + superseded,
             new,
             changed,
             unchanged: unchanged + superseded,
             stay_removed: total.stay_removed,
-            brought: convert_all(total.brought),
+            brought: convert_all(total.listed_records),
             held_back: [convert_all(total.held_back), convert_all(&about_others)].concat(),
             held_back_more: total.held_back_more,
-            skipped: about_others.into_iter().map(about_other).collect(),
+            skipped: about_others.into_iter().map(skipped_about_other).collect(),
             ..ImportedJson::default()
         })
     }
 
     /// Imports a page, and adds its answer to `total`. Returns whether each of its records was
     /// written whole.
-    async fn send(&self, api: &Api, page: ImportPage, total: &mut ImportedView) -> Reply<bool> {
+    async fn write_page(
+        &self,
+        api: &Api,
+        page: ImportPage,
+        total: &mut ImportedView,
+    ) -> Reply<bool> {
         let page = ImportPage {
             source: if self.name.is_empty() {
                 SOURCE.to_owned()
@@ -131,13 +136,13 @@ impl Writing {
                 format!("{SOURCE}:{}", self.name)
             },
             dry_run: self.dry_run,
-            consent: if self.yes {
+            consent: if self.may_change_lent {
                 Consent::Given
             } else {
                 Consent::Missing
             },
             is_watched: are_fields_watched(api),
-            so_far: std::mem::take(&mut total.so_far),
+            progress: std::mem::take(&mut total.progress),
             ..page
         };
 
@@ -155,26 +160,26 @@ impl Writing {
         total.counts.changed += page.counts.changed;
         total.counts.unchanged += page.counts.unchanged;
         total.stay_removed += page.stay_removed;
-        total.brought.extend(
-            page.brought
+        total.listed_records.extend(
+            page.listed_records
                 .into_iter()
-                .take(BROUGHT_MAX - total.brought.len()),
+                .take(IMPORT_LISTED_MAX - total.listed_records.len()),
         );
 
-        hold_back(
+        append_held_back(
             &mut total.held_back,
             &mut total.held_back_more,
             page.held_back,
             page.held_back_more,
         );
         total.about_others.extend(page.about_others);
-        total.so_far = page.so_far;
+        total.progress = page.progress;
         Ok(page.written_whole == page.counts.records)
     }
 }
 
 /// The reason for skipping a row whose record is about another customer.
-fn about_other(other: AboutOtherView) -> SkippedJson {
+fn skipped_about_other(other: AboutOtherView) -> SkippedJson {
     let record = other.record.to_string();
     let about = other.about;
     super::skipped_json(Skipped {
@@ -185,7 +190,7 @@ fn about_other(other: AboutOtherView) -> SkippedJson {
 
 /// Appends the held-back changes of a page to `listed`, up to the limit. The others are counted in
 /// `unlisted`.
-pub(super) fn hold_back(
+pub(super) fn append_held_back(
     listed: &mut Vec<HeldBackView>,
     unlisted: &mut u64,
     page: Vec<HeldBackView>,
@@ -197,7 +202,7 @@ pub(super) fn hold_back(
 }
 
 /// Returns the order in which the records are imported.
-async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>> {
+async fn plan_order(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<QueuedRecord>> {
     if records.len() <= UNPLANNED_MAX {
         let in_file_order = (0..).take(records.len()).map(|index| (index, None));
         return Ok(in_file_order.collect());
@@ -206,10 +211,12 @@ async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>>
     let mut plan = Plan::new(dry_run);
     for start in (0..records.len()).step_by(TAGGED_MAX) {
         let end = records.len().min(start + TAGGED_MAX);
-        plan = api.output(Tagging(plan, records.heads(start..end))).await?;
+        plan = api
+            .output(TagItems(plan, records.identifying_parts(start..end)))
+            .await?;
     }
 
-    plan = blocking(move || Ok(plan.sorted())).await?;
+    plan = blocking(move || Ok(plan.sort())).await?;
     while !plan.is_ready() {
         plan = api.output(plan).await?;
     }
@@ -221,9 +228,9 @@ async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>>
 ///
 /// A record that is written whole costs little. So after a page of those, this one takes up to
 /// `whole_max` records.
-pub(super) fn next_page(
+pub(super) fn take_page(
     records: &Records,
-    rest: &mut &[Placed],
+    rest: &mut &[QueuedRecord],
     whole_max: Option<usize>,
 ) -> ImportPage {
     let mut page = ImportPage::default();
@@ -233,7 +240,7 @@ pub(super) fn next_page(
         let item = records.get(*index as usize);
         // A new record writes its row and its identities. A changed one writes the former version
         // of each field.
-        writes += item.fields.len().max(1 + item.identity.likely.len());
+        writes += item.fields.len().max(1 + item.identity.natural_keys.len());
         size_bytes += records.size_bytes(*index as usize);
 
         let is_whole = settled.is_some() && Some(page.items.len()) < whole_max;
@@ -244,7 +251,7 @@ pub(super) fn next_page(
         }
 
         page.items.push(item);
-        page.settled.extend(*settled);
+        page.planned.extend(*settled);
         *rest = later;
     }
     page

@@ -153,7 +153,7 @@ fn area(text: &str) -> Area {
 }
 
 fn board() -> Board {
-    Board::of(BoardKind::Wishes, Category::Moving, &area("FR"))
+    Board::new(BoardKind::Wishes, Category::Moving, &area("FR"))
 }
 
 fn market(host: &str) -> Market {
@@ -208,7 +208,7 @@ fn page(wishes: &[Wish]) -> BoardPage {
     }
 }
 
-fn read(boards: &mut Boards, host: &str, page: BoardPage) -> Result<Vec<IntentId>, BadPage> {
+fn read(boards: &mut Boards, host: &str, page: BoardPage) -> Result<Vec<WishId>, BadPage> {
     let url = market(host).url;
     let after = boards.cursor(&url, &board()).unwrap();
     boards.take((&url, &board()), &after, &page, NOW)

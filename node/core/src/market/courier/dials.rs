@@ -8,13 +8,13 @@ use allod_protocol::{
         id::OutboundId,
         market::{BoxName, MarketUrl},
     },
-    step::{effect::Route, event::Event},
+    step::{effect::MarketRoute, event::Event},
     wire::frame::{LinkEnd, Part},
 };
 
 use super::{
-    limits::{CALL_AGAIN_AFTER, DIAL_TIMEOUT, HEAD_START},
-    work::{Output, Sender, Way},
+    limits::{DIAL_TIMEOUT, HEAD_START, RETRY_DELAYS},
+    messages::{BoxPair, Output, PostOrigin},
 };
 use crate::{
     market::{client::MarketError, json::ProblemCode},
@@ -23,9 +23,9 @@ use crate::{
 
 /// A call at one box.
 struct Attempt {
-    route: Route,
-    way: Way,
-    end: LinkEnd,
+    route: MarketRoute,
+    boxes: BoxPair,
+    own_end: LinkEnd,
     /// When its `Open` is posted. It is `None` once that has happened.
     post_at: Option<Instant>,
     retries: usize,
@@ -33,7 +33,7 @@ struct Attempt {
 
 struct Dial {
     /// When the boxes are first tried.
-    begins: Instant,
+    boxes_from: Instant,
     attempts: Vec<Attempt>,
     /// The network is still trying its addresses.
     is_dialling: bool,
@@ -52,23 +52,23 @@ pub enum DirectDial {
 }
 
 impl Attempt {
-    fn new(route: Route, end: LinkEnd, now: Instant) -> Self {
-        let way = Way {
+    fn new(route: MarketRoute, end: LinkEnd, now: Instant) -> Self {
+        let way = BoxPair {
             market: route.market.clone(),
             own: route.reply.name(),
-            theirs: route.to,
+            peer: route.to,
         };
         Self {
             route,
-            way,
-            end,
+            boxes: way,
+            own_end: end,
             post_at: Some(now),
             retries: 0,
         }
     }
 
-    fn matches(&self, way: &Way, end: LinkEnd) -> bool {
-        self.end == end && self.way == *way
+    fn matches(&self, way: &BoxPair, end: LinkEnd) -> bool {
+        self.own_end == end && self.boxes == *way
     }
 
     /// Schedules another `Open` after this error, and returns whether it did. Only a missing box is
@@ -81,7 +81,7 @@ impl Attempt {
                 ..
             }
         );
-        self.post_at = match CALL_AGAIN_AFTER.get(self.retries) {
+        self.post_at = match RETRY_DELAYS.get(self.retries) {
             Some(wait) if is_missing => Some(now + *wait),
             _ => None,
         };
@@ -96,12 +96,12 @@ impl Dials {
         &mut self,
         id: OutboundId,
         direct: DirectDial,
-        routes: Vec<(Route, LinkEnd)>,
+        routes: Vec<(MarketRoute, LinkEnd)>,
         now: Instant,
     ) {
         let is_dialling = direct == DirectDial::Running;
         let dial = Dial {
-            begins: if is_dialling { now + HEAD_START } else { now },
+            boxes_from: if is_dialling { now + HEAD_START } else { now },
             attempts: routes
                 .into_iter()
                 .map(|(route, end)| Attempt::new(route, end, now))
@@ -113,24 +113,24 @@ impl Dials {
     }
 
     /// Notes how the network's part of a dial ended. It may be a dial without boxes.
-    pub fn dialled(&mut self, id: OutboundId, is_up: bool, now: Instant) {
+    pub fn on_direct_dial_ended(&mut self, id: OutboundId, is_up: bool, now: Instant) {
         if is_up {
             self.0.remove(&id);
             return;
         }
 
         let dial = self.0.entry(id).or_insert(Dial {
-            begins: now,
+            boxes_from: now,
             attempts: Vec::new(),
             is_dialling: false,
             is_up,
         });
-        dial.begins = dial.begins.min(now);
+        dial.boxes_from = dial.boxes_from.min(now);
         dial.is_dialling = false;
     }
 
     /// Ends the attempts of the dial that was answered, and returns it.
-    pub fn answered(&mut self, way: &Way, end: LinkEnd) -> Option<OutboundId> {
+    pub fn on_opened(&mut self, way: &BoxPair, end: LinkEnd) -> Option<OutboundId> {
         let (id, dial) = self.0.iter_mut().find(|(_, dial)| {
             dial.attempts
                 .iter()
@@ -142,43 +142,43 @@ impl Dials {
     }
 
     /// Gives up an attempt that the other side turned away.
-    pub fn refused(&mut self, way: &Way, end: LinkEnd) {
+    pub fn on_refused(&mut self, way: &BoxPair, end: LinkEnd) {
         for dial in self.0.values_mut() {
             dial.attempts.retain(|attempt| !attempt.matches(way, end));
         }
     }
 
     /// Retries or gives up the attempt whose `Open` the market did not store.
-    pub fn not_posted(&mut self, end: LinkEnd, error: &MarketError, now: Instant) {
+    pub fn on_post_failed(&mut self, end: LinkEnd, error: &MarketError, now: Instant) {
         for dial in self.0.values_mut() {
             dial.attempts
-                .retain_mut(|attempt| attempt.end != end || attempt.schedule_retry(error, now));
+                .retain_mut(|attempt| attempt.own_end != end || attempt.schedule_retry(error, now));
         }
     }
 
     /// Gives up the attempts that have begun at this market.
-    pub fn lost(&mut self, market: &MarketUrl, now: Instant) {
-        for dial in self.0.values_mut().filter(|dial| dial.begins <= now) {
+    pub fn on_market_lost(&mut self, market: &MarketUrl, now: Instant) {
+        for dial in self.0.values_mut().filter(|dial| dial.boxes_from <= now) {
             dial.attempts
-                .retain(|attempt| attempt.way.market.url != *market);
+                .retain(|attempt| attempt.boxes.market.url != *market);
         }
     }
 
     /// Gives up the attempts that await their answer in this box, begun or not. They would open it
     /// again.
-    pub fn box_closed(&mut self, market: &MarketUrl, own: BoxName) {
+    pub fn on_box_closed(&mut self, market: &MarketUrl, own: BoxName) {
         for dial in self.0.values_mut() {
             dial.attempts
-                .retain(|attempt| attempt.way.own != own || attempt.way.market.url != *market);
+                .retain(|attempt| attempt.boxes.own != own || attempt.boxes.market.url != *market);
         }
     }
 
     /// The boxes that the attempts use.
-    pub fn ways(&self) -> impl Iterator<Item = &Way> {
+    pub fn box_pairs(&self) -> impl Iterator<Item = &BoxPair> {
         self.0
             .values()
             .flat_map(|dial| &dial.attempts)
-            .map(|attempt| &attempt.way)
+            .map(|attempt| &attempt.boxes)
     }
 
     /// Posts the `Open`s that are due. `provide_reply_box` provides a box for the answers, and
@@ -187,13 +187,13 @@ impl Dials {
         &mut self,
         now: Instant,
         out: &mut Output,
-        mut provide_reply_box: impl FnMut(&Route, &mut Way) -> bool,
+        mut provide_reply_box: impl FnMut(&MarketRoute, &mut BoxPair) -> bool,
     ) {
         for dial in self.0.values_mut().filter(|dial| !dial.attempts.is_empty()) {
-            if !out.is_due(dial.begins, now) {
+            if !out.is_due(dial.boxes_from, now) {
                 continue;
             }
-            if out.is_due(dial.begins + DIAL_TIMEOUT, now) {
+            if out.is_due(dial.boxes_from + DIAL_TIMEOUT, now) {
                 dial.attempts.clear();
             }
 
@@ -201,15 +201,15 @@ impl Dials {
                 let is_due = attempt
                     .post_at
                     .is_some_and(|post_at| out.is_due(post_at, now));
-                if is_due && provide_reply_box(&attempt.route, &mut attempt.way) {
+                if is_due && provide_reply_box(&attempt.route, &mut attempt.boxes) {
                     attempt.post_at = None;
-                    let ends = [attempt.end, LinkEnd::NONE];
-                    out.post(
-                        &attempt.way,
+                    let ends = [attempt.own_end, LinkEnd::NONE];
+                    out.post_frame(
+                        &attempt.boxes,
                         ends,
                         Part::Open,
                         Vec::new(),
-                        Sender::Dial(attempt.end),
+                        PostOrigin::Dial(attempt.own_end),
                     );
                 }
             }
@@ -217,7 +217,7 @@ impl Dials {
     }
 
     /// Drops the dials that have nothing left to try, and reports those that failed.
-    pub fn report(&mut self, out: &mut Output) {
+    pub fn report_finished(&mut self, out: &mut Output) {
         let finished = self
             .0
             .extract_if(.., |_, dial| !dial.is_dialling && dial.attempts.is_empty());

@@ -3,14 +3,14 @@
 
 use std::time::Duration;
 
-use allod_platform::bucket::Pace;
+use allod_platform::bucket::Rate;
 
 /// How long direct addresses are tried alone.
 pub const HEAD_START: Duration = Duration::from_secs(2);
 /// How long boxes are tried after that. It covers four calls to a market through Tor.
 pub const DIAL_TIMEOUT: Duration = Duration::from_secs(10);
 /// The waits before calling again at a box that is not there. An inviter may still be opening it.
-pub const CALL_AGAIN_AFTER: [Duration; 3] = [
+pub const RETRY_DELAYS: [Duration; 3] = [
     Duration::from_millis(250),
     Duration::from_millis(750),
     Duration::from_secs(2),
@@ -27,22 +27,22 @@ pub const STRANGERS_PER_BOX: usize = 4;
 pub const STRANGERS_PER_COUNTER: usize = 32;
 /// How long a stranger keeps one of these slots while others want it. A pairing takes five round
 /// trips.
-pub const STRANGER_SEAT_KEPT: Duration = Duration::from_secs(5);
+pub const STRANGER_GRACE_PERIOD: Duration = Duration::from_secs(5);
 /// The burst of calls at one box that are answered, and how many a second after it. Each answer
 /// counts against our own allowance at the market. A market lets one address post fewer, so it
 /// can't use these up.
-pub const CALLS_RATE: Pace = Pace {
+pub const CALLS_RATE: Rate = Rate {
     burst: 256,
     per_second: 4,
 };
 /// The same for other frames that belong to no link. A market counts large ones only by their
 /// bytes.
-pub const STRAYS_RATE: Pace = Pace {
+pub const STRAYS_RATE: Rate = Rate {
     burst: 32,
     per_second: 1,
 };
 /// The same for a stranger's requests, and for anybody's pings, on one link.
-pub const REQUESTS_RATE: Pace = Pace {
+pub const REQUESTS_RATE: Rate = Rate {
     burst: 32,
     per_second: 8,
 };
@@ -66,16 +66,16 @@ pub const PING_AFTER: Duration = Duration::from_secs(45);
 /// The other side waits this much longer, so that usually only one of them pings.
 pub const PING_LATER: Duration = Duration::from_secs(10);
 /// A link is pinged at once if nothing comes for this long after a request.
-pub const DOUBT_AFTER: Duration = Duration::from_secs(3);
+pub const PING_AFTER_REQUEST: Duration = Duration::from_secs(3);
 /// A link ends if nothing comes for this long after a ping.
 pub const PING_TIMEOUT: Duration = Duration::from_secs(12);
 /// How long links may still use a box that the engine has closed, so that their last answers
 /// arrive.
-pub const CLOSING: Duration = Duration::from_secs(5);
+pub const BOX_CLOSE_DELAY: Duration = Duration::from_secs(5);
 
 /// The burst of reads at one market, and how many a second after it. A market that always answers
 /// at once gets no more.
-pub const READS_RATE: Pace = Pace {
+pub const READS_RATE: Rate = Rate {
     burst: 512,
     per_second: 50,
 };
@@ -86,18 +86,18 @@ pub const PAUSE_MIN: Duration = Duration::from_secs(1);
 pub const PAUSE_MAX: Duration = Duration::from_secs(16);
 /// A waiting read is interrupted for new boxes at most this often, since each time costs a new
 /// connection.
-pub const INTERRUPT_EVERY: Duration = Duration::from_millis(250);
+pub const INTERRUPT_INTERVAL: Duration = Duration::from_millis(250);
 /// Boxes that are being opened at one market.
 pub const OPENING_MAX: usize = 4;
 /// The same box is opened at most this often, whatever its market says.
 pub const REOPEN_AFTER: Duration = Duration::from_secs(5);
 /// How long no box is opened at a market that refused one.
-pub const OPENING_REFUSED: Duration = Duration::from_secs(60);
+pub const PAUSE_AFTER_REFUSED_OPEN: Duration = Duration::from_secs(60);
 /// How long failed dials are held back for the first read of a peer's box. The engine's first read
 /// of lent values waits as long for a peer.
-pub const FIRST_COLLECTION: Duration = Duration::from_secs(2);
+pub const FIRST_READ_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Events that the engine has not taken. While as many more wait here, no box is read.
-pub const EVENTS_WAITING: usize = 16;
+pub const PENDING_EVENTS_MAX: usize = 16;
 /// How long a courier may still post after its engine has ended.
-pub const GOODBYE: Duration = Duration::from_secs(1);
+pub const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(1);

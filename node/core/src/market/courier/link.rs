@@ -9,7 +9,7 @@ use allod_platform::bucket::Bucket;
 use allod_protocol::{
     model::id::{Exchange, Link, OutboundId, THROUGH_MARKET},
     step::{
-        effect::{Channel, Serves},
+        effect::{BoxAudience, Channel},
         event::Event,
     },
     wire::frame::{Frame, LinkEnd, Part},
@@ -17,19 +17,19 @@ use allod_protocol::{
 
 use super::{
     limits::{
-        DIAL_TIMEOUT, DOUBT_AFTER, PING_AFTER, PING_LATER, PING_TIMEOUT, QUEUED_MAX,
+        DIAL_TIMEOUT, PING_AFTER, PING_AFTER_REQUEST, PING_LATER, PING_TIMEOUT, QUEUED_MAX,
         REQUEST_TIMEOUT, REQUESTS_RATE, STRANGER_IDLE, WINDOW,
     },
-    work::{Output, Sender, Way},
+    messages::{BoxPair, Output, PostOrigin},
 };
-use crate::{market::client::time_to_carry, system::Instant};
+use crate::{market::client::transfer_time, system::Instant};
 
 /// How far a link has come.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Stage {
+pub enum LinkStage {
     /// We answered an `Open`, which may be an old one. The engine is notified of the link once a
     /// frame names our fresh end.
-    Offered(Serves),
+    Offered(BoxAudience),
     /// The peer has not proved who it is.
     Stranger,
     Proven,
@@ -38,7 +38,7 @@ pub enum Stage {
 }
 
 /// A request of the peer that the engine has.
-struct Incoming {
+struct IncomingRequest {
     number: u64,
     bytes: usize,
     deadline: Instant,
@@ -46,89 +46,95 @@ struct Incoming {
 
 /// A link whose frames travel through two boxes at a market.
 pub struct BoxLink {
-    pub number: Link,
-    pub way: Way,
+    pub id: Link,
+    pub boxes: BoxPair,
     /// Ours, then theirs.
     pub ends: [LinkEnd; 2],
-    pub stage: Stage,
+    pub stage: LinkStage,
     pub is_caller: bool,
-    pub since: Instant,
+    pub created_at: Instant,
     /// When it was made, or last carried a request.
-    pub used: Instant,
+    pub last_used_at: Instant,
     queue: VecDeque<(Part, Vec<u8>)>,
     is_posting: bool,
     /// Our unanswered requests with their deadlines, by number.
     outgoing: BTreeMap<u64, (OutboundId, Instant)>,
-    last_outgoing: u64,
-    incoming: BTreeMap<Exchange, Incoming>,
-    seen: Seen,
-    allowance: Bucket,
+    last_request_number: u64,
+    incoming: BTreeMap<Exchange, IncomingRequest>,
+    replay_window: ReplayWindow,
+    rate_limit: Bucket,
     /// When it is pinged, or given up if it has been.
-    silent_until: Instant,
+    silence_deadline: Instant,
     is_pinged: bool,
 }
 
 impl BoxLink {
-    pub fn new(way: Way, ends: [LinkEnd; 2], stage: Stage, now: Instant, out: &mut Output) -> Self {
+    pub fn new(
+        way: BoxPair,
+        ends: [LinkEnd; 2],
+        stage: LinkStage,
+        now: Instant,
+        out: &mut Output,
+    ) -> Self {
         Self {
-            number: Link(THROUGH_MARKET | out.number()),
-            way,
+            id: Link(THROUGH_MARKET | out.next_number()),
+            boxes: way,
             ends,
             stage,
-            is_caller: !matches!(stage, Stage::Offered(_)),
-            since: now,
-            used: now,
+            is_caller: !matches!(stage, LinkStage::Offered(_)),
+            created_at: now,
+            last_used_at: now,
             queue: VecDeque::new(),
             is_posting: false,
             outgoing: BTreeMap::new(),
-            last_outgoing: 0,
+            last_request_number: 0,
             incoming: BTreeMap::new(),
-            seen: Seen::default(),
-            allowance: Bucket::full(REQUESTS_RATE, now),
-            silent_until: now + PING_AFTER,
+            replay_window: ReplayWindow::default(),
+            rate_limit: Bucket::full(REQUESTS_RATE, now),
+            silence_deadline: now + PING_AFTER,
             is_pinged: false,
         }
     }
 
     /// Queues a request. Returns `false` if the link is down, its window is full, or the body is
     /// too large.
-    pub fn request(
+    pub fn queue_request(
         &mut self,
         outbound_id: OutboundId,
         channel: Channel,
         body: Vec<u8>,
         now: Instant,
     ) -> bool {
-        let number = self.last_outgoing + 1;
+        let number = self.last_request_number + 1;
         let part = if channel == Channel::Pair {
             Part::PairRequest(number)
         } else {
             Part::SessionRequest(number)
         };
-        if self.stage == Stage::Down
+        if self.stage == LinkStage::Down
             || self.outgoing.len() >= WINDOW
             || body.len() > part.body_max_bytes()
         {
             return false;
         }
 
-        self.last_outgoing = number;
-        self.used = now;
-        let arrives_at = now + time_to_carry(body.len());
+        self.last_request_number = number;
+        self.last_used_at = now;
+        let arrives_at = now + transfer_time(body.len());
         self.outgoing
             .insert(number, (outbound_id, arrives_at + REQUEST_TIMEOUT));
-        self.doubt(arrives_at + DOUBT_AFTER);
+        self.schedule_ping(arrives_at + PING_AFTER_REQUEST);
         self.queue.push_back((part, body));
         true
     }
 
-    pub fn has(&self, exchange: Exchange) -> bool {
+    pub fn has_exchange(&self, exchange: Exchange) -> bool {
         self.incoming.contains_key(&exchange)
     }
 
     /// Answers a request of the peer, or refuses it.
     pub fn answer(&mut self, exchange: Exchange, body: Option<Vec<u8>>) {
-        let Some(Incoming { number, .. }) = self.incoming.remove(&exchange) else {
+        let Some(IncomingRequest { number, .. }) = self.incoming.remove(&exchange) else {
             return;
         };
 
@@ -150,19 +156,19 @@ impl BoxLink {
         out: &mut Output,
     ) {
         match (self.stage, part) {
-            (Stage::Down, _) | (_, Part::Open | Part::Opened) => return,
-            (_, Part::Close) => return self.cut(out),
-            (Stage::Offered(serves), _) => {
-                self.stage = Stage::Stranger;
+            (LinkStage::Down, _) | (_, Part::Open | Part::Opened) => return,
+            (_, Part::Close) => return self.abort(out),
+            (LinkStage::Offered(serves), _) => {
+                self.stage = LinkStage::Stranger;
                 out.events.push_back(Event::CalledAtBox {
-                    link: self.number,
+                    link: self.id,
                     serves,
                 });
             }
             _ => {}
         }
 
-        self.silent_until = if self.is_caller {
+        self.silence_deadline = if self.is_caller {
             now + PING_AFTER
         } else {
             now + PING_AFTER + PING_LATER
@@ -170,10 +176,10 @@ impl BoxLink {
         self.is_pinged = false;
         match part {
             Part::PairRequest(number) => {
-                self.requested(number, Channel::Pair, body, budget_bytes, now, out)
+                self.on_request(number, Channel::Pair, body, budget_bytes, now, out)
             }
             Part::SessionRequest(number) => {
-                self.requested(number, Channel::Session, body, budget_bytes, now, out)
+                self.on_request(number, Channel::Session, body, budget_bytes, now, out)
             }
             Part::Answer(number) => {
                 if let Some((outbound_id, _)) = self.outgoing.remove(&number) {
@@ -188,13 +194,13 @@ impl BoxLink {
                     out.events.push_back(Event::Failed { outbound_id });
                 }
             }
-            Part::Ping if self.allowance.take(now) => self.post_aside(Part::Pong, out),
+            Part::Ping if self.rate_limit.try_take(now) => self.post_unqueued(Part::Pong, out),
             Part::Ping | Part::Pong | Part::Open | Part::Opened | Part::Close => {}
         }
     }
 
     /// Passes a request of the peer to the engine, unless it is a replay or exceeds a limit.
-    fn requested(
+    fn on_request(
         &mut self,
         number: u64,
         channel: Channel,
@@ -203,12 +209,12 @@ impl BoxLink {
         now: Instant,
         out: &mut Output,
     ) {
-        if !self.seen.is_new(number) {
+        if !self.replay_window.insert(number) {
             return;
         }
 
-        let is_stranger = self.stage != Stage::Proven;
-        let is_too_fast = is_stranger && !self.allowance.take(now);
+        let is_stranger = self.stage != LinkStage::Proven;
+        let is_too_fast = is_stranger && !self.rate_limit.try_take(now);
         if is_too_fast || self.queue.len() >= QUEUED_MAX {
             return self.close(out);
         }
@@ -216,19 +222,19 @@ impl BoxLink {
             return self.queue.push_back((Part::Refuse(number), Vec::new()));
         }
 
-        let exchange = Exchange(THROUGH_MARKET | out.number());
+        let exchange = Exchange(THROUGH_MARKET | out.next_number());
         self.incoming.insert(
             exchange,
-            Incoming {
+            IncomingRequest {
                 number,
                 bytes: bytes.len(),
                 deadline: now + REQUEST_TIMEOUT,
             },
         );
-        self.used = now;
+        self.last_used_at = now;
 
         out.events.push_back(Event::Request {
-            link: self.number,
+            link: self.id,
             exchange,
             channel,
             bytes,
@@ -241,39 +247,39 @@ impl BoxLink {
     }
 
     /// Pings it at this time, unless a frame of the peer arrives before.
-    pub fn doubt(&mut self, at: Instant) {
+    pub fn schedule_ping(&mut self, at: Instant) {
         if !self.is_pinged {
-            self.silent_until = self.silent_until.min(at);
+            self.silence_deadline = self.silence_deadline.min(at);
         }
     }
 
     /// Handles the outcome of posting a frame. A frame that was not stored ends the link.
-    pub fn posted(&mut self, is_stored: bool, out: &mut Output) {
+    pub fn on_posted(&mut self, is_stored: bool, out: &mut Output) {
         self.is_posting = false;
         if !is_stored {
-            self.cut(out);
+            self.abort(out);
         }
     }
 
     /// Ends it, and notifies the peer after all that is queued.
     pub fn close(&mut self, out: &mut Output) {
-        if matches!(self.stage, Stage::Stranger | Stage::Proven) {
+        if matches!(self.stage, LinkStage::Stranger | LinkStage::Proven) {
             self.queue.push_back((Part::Close, Vec::new()));
         }
-        self.go_down(out);
+        self.mark_down(out);
     }
 
     /// Ends it without another frame.
-    pub fn cut(&mut self, out: &mut Output) {
+    pub fn abort(&mut self, out: &mut Output) {
         self.queue.clear();
-        self.go_down(out);
+        self.mark_down(out);
     }
 
-    fn go_down(&mut self, out: &mut Output) {
-        if matches!(self.stage, Stage::Stranger | Stage::Proven) {
-            out.events.push_back(Event::LinkDown { link: self.number });
+    fn mark_down(&mut self, out: &mut Output) {
+        if matches!(self.stage, LinkStage::Stranger | LinkStage::Proven) {
+            out.events.push_back(Event::LinkDown { link: self.id });
         }
-        self.stage = Stage::Down;
+        self.stage = LinkStage::Down;
 
         self.incoming.clear();
         for (outbound_id, _) in std::mem::take(&mut self.outgoing).into_values() {
@@ -284,59 +290,69 @@ impl BoxLink {
     /// Does what is due, and posts the next frame. Returns whether the link is still needed.
     pub fn advance(&mut self, now: Instant, out: &mut Output) -> bool {
         match self.stage {
-            Stage::Offered(_) if out.is_due(self.used + DIAL_TIMEOUT, now) => self.cut(out),
-            Stage::Stranger if out.is_due(self.used + STRANGER_IDLE, now) => self.close(out),
-            Stage::Stranger | Stage::Proven => self.watch(now, out),
-            Stage::Offered(_) | Stage::Down => {}
+            LinkStage::Offered(_) if out.is_due(self.last_used_at + DIAL_TIMEOUT, now) => {
+                self.abort(out)
+            }
+            LinkStage::Stranger if out.is_due(self.last_used_at + STRANGER_IDLE, now) => {
+                self.close(out)
+            }
+            LinkStage::Stranger | LinkStage::Proven => self.check_timeouts(now, out),
+            LinkStage::Offered(_) | LinkStage::Down => {}
         }
 
         if !self.is_posting
             && let Some((part, body)) = self.queue.pop_front()
         {
             self.is_posting = true;
-            out.post(&self.way, self.ends, part, body, Sender::Link(self.number));
+            out.post_frame(
+                &self.boxes,
+                self.ends,
+                part,
+                body,
+                PostOrigin::Link(self.id),
+            );
         }
-        self.stage != Stage::Down || self.is_posting
+        self.stage != LinkStage::Down || self.is_posting
     }
 
     /// Drops expired requests of the peer, pings a silent peer, and closes the link if an answer or
     /// a pong is overdue.
-    fn watch(&mut self, now: Instant, out: &mut Output) {
+    fn check_timeouts(&mut self, now: Instant, out: &mut Output) {
         self.incoming
             .retain(|_, request| !out.is_due(request.deadline, now));
         let is_overdue = self
             .outgoing
             .values()
             .any(|(_, deadline)| out.is_due(*deadline, now));
-        let is_silent = out.is_due(self.silent_until, now);
+        let is_silent = out.is_due(self.silence_deadline, now);
 
         if is_overdue || (is_silent && self.is_pinged) {
             self.close(out);
         } else if is_silent {
-            self.silent_until = now + PING_TIMEOUT;
+            self.silence_deadline = now + PING_TIMEOUT;
             self.is_pinged = true;
-            out.wake_at(self.silent_until);
-            self.post_aside(Part::Ping, out);
+            out.wake_at(self.silence_deadline);
+            self.post_unqueued(Part::Ping, out);
         }
     }
 
     /// Posts a frame at once, so that it need not wait behind a long one.
-    pub fn post_aside(&self, part: Part, out: &mut Output) {
-        out.post(&self.way, self.ends, part, Vec::new(), Sender::Nobody);
+    pub fn post_unqueued(&self, part: Part, out: &mut Output) {
+        out.post_frame(&self.boxes, self.ends, part, Vec::new(), PostOrigin::Nobody);
     }
 }
 
 /// The numbers of the peer's last 64 requests. Older ones count as seen.
 #[derive(Default)]
-struct Seen {
+struct ReplayWindow {
     highest: u64,
     /// Bit n stands for `highest - n`.
     bits: u64,
 }
 
-impl Seen {
+impl ReplayWindow {
     /// Marks a number as seen, and returns whether it was new.
-    fn is_new(&mut self, number: u64) -> bool {
+    fn insert(&mut self, number: u64) -> bool {
         let shifted = |bits: u64, by: u64| {
             u32::try_from(by)
                 .ok()

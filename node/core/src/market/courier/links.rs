@@ -7,17 +7,17 @@ use allod_protocol::{
         id::{Exchange, Link},
         market::MarketUrl,
     },
-    step::{effect::Serves, event::Event},
+    step::{effect::BoxAudience, event::Event},
     wire::frame::{Frame, LinkEnd, Part},
 };
 
 use super::{
     limits::{
-        LINKS_MAX, STRANGER_BUDGET_BYTES, STRANGER_SEAT_KEPT, STRANGERS_PER_BOX,
+        LINKS_MAX, STRANGER_BUDGET_BYTES, STRANGER_GRACE_PERIOD, STRANGERS_PER_BOX,
         STRANGERS_PER_COUNTER, STRANGERS_PER_MARKET,
     },
-    link::{BoxLink, Stage},
-    work::{LinkCommand, Output, Way},
+    link::{BoxLink, LinkStage},
+    messages::{BoxPair, LinkCommand, Output},
 };
 use crate::system::Instant;
 
@@ -27,7 +27,7 @@ pub struct Links(pub BTreeMap<Link, BoxLink>);
 
 impl Links {
     /// Carries out a command of the engine.
-    pub fn command(&mut self, command: LinkCommand, now: Instant, out: &mut Output) {
+    pub fn handle_command(&mut self, command: LinkCommand, now: Instant, out: &mut Output) {
         match command {
             LinkCommand::Request {
                 outbound_id,
@@ -38,7 +38,7 @@ impl Links {
                 let is_queued = self
                     .0
                     .get_mut(&link)
-                    .is_some_and(|link| link.request(outbound_id, channel, bytes, now));
+                    .is_some_and(|link| link.queue_request(outbound_id, channel, bytes, now));
                 if !is_queued {
                     out.events.push_back(Event::Failed { outbound_id });
                 }
@@ -52,16 +52,16 @@ impl Links {
             }
             LinkCommand::Protect { link } => {
                 if let Some(link) = self.0.get_mut(&link)
-                    && link.stage == Stage::Stranger
+                    && link.stage == LinkStage::Stranger
                 {
-                    link.stage = Stage::Proven;
+                    link.stage = LinkStage::Proven;
                 }
             }
         }
     }
 
     fn answer(&mut self, exchange: Exchange, body: Option<Vec<u8>>) {
-        if let Some(link) = self.0.values_mut().find(|link| link.has(exchange)) {
+        if let Some(link) = self.0.values_mut().find(|link| link.has_exchange(exchange)) {
             link.answer(exchange, body);
         }
     }
@@ -70,21 +70,21 @@ impl Links {
     /// link's own box, or a peer could test whether two boxes have one owner.
     pub fn receive(
         &mut self,
-        way: &Way,
+        way: &BoxPair,
         frame: Frame,
         now: Instant,
         out: &mut Output,
     ) -> Option<Frame> {
         let is_addressed =
-            |link: &&BoxLink| link.ends == [frame.to, frame.from] && link.way == *way;
-        let Some(number) = self.0.values().find(is_addressed).map(|link| link.number) else {
+            |link: &&BoxLink| link.ends == [frame.to, frame.from] && link.boxes == *way;
+        let Some(number) = self.0.values().find(is_addressed).map(|link| link.id) else {
             return Some(frame);
         };
 
         let strangers_bytes: usize = self
             .0
             .values()
-            .filter(|link| link.stage != Stage::Proven)
+            .filter(|link| link.stage != LinkStage::Proven)
             .map(BoxLink::held_bytes)
             .sum();
         let budget_bytes = STRANGER_BUDGET_BYTES.saturating_sub(strangers_bytes);
@@ -95,11 +95,11 @@ impl Links {
     }
 
     /// Answers an `Open` with our fresh end, and returns whether the limits allowed it.
-    pub fn offer(
+    pub fn accept_open(
         &mut self,
-        way: &Way,
+        way: &BoxPair,
         ends: [LinkEnd; 2],
-        serves: Serves,
+        serves: BoxAudience,
         now: Instant,
         out: &mut Output,
     ) -> bool {
@@ -107,29 +107,29 @@ impl Links {
         let is_repeated = self
             .0
             .values()
-            .any(|link| link.ends[1] == their_end && link.way == *way);
+            .any(|link| link.ends[1] == their_end && link.boxes == *way);
         if is_repeated {
             return true;
         }
 
-        let per_box = if serves == Serves::Counter {
+        let per_box = if serves == BoxAudience::Counter {
             STRANGERS_PER_COUNTER
         } else {
             STRANGERS_PER_BOX
         };
-        let has_capacity = self.make_room(per_box, |other| other.own == way.own, now, out)
-            && self.make_room(
+        let has_capacity = self.free_stranger_slot(per_box, |other| other.own == way.own, now, out)
+            && self.free_stranger_slot(
                 STRANGERS_PER_MARKET,
                 |other| other.market == way.market,
                 now,
                 out,
             )
-            && self.has_room();
+            && self.has_capacity();
 
         if has_capacity {
-            let link = BoxLink::new(way.clone(), ends, Stage::Offered(serves), now, out);
-            link.post_aside(Part::Opened, out);
-            self.0.insert(link.number, link);
+            let link = BoxLink::new(way.clone(), ends, LinkStage::Offered(serves), now, out);
+            link.post_unqueued(Part::Opened, out);
+            self.0.insert(link.id, link);
         }
         has_capacity
     }
@@ -137,47 +137,52 @@ impl Links {
     /// Evicts a stranger if `limit` of them called us through the boxes that `is_counted` selects,
     /// and returns whether there is a free slot then. The oldest offer goes first, since its `Open`
     /// may be stale, and then the oldest link that has had its time to pair or to greet.
-    fn make_room(
+    fn free_stranger_slot(
         &mut self,
         limit: usize,
-        is_counted: impl Fn(&Way) -> bool,
+        is_counted: impl Fn(&BoxPair) -> bool,
         now: Instant,
         out: &mut Output,
     ) -> bool {
         let is_stranger = |link: &&BoxLink| {
-            !link.is_caller && link.stage != Stage::Proven && is_counted(&link.way)
+            !link.is_caller && link.stage != LinkStage::Proven && is_counted(&link.boxes)
         };
         let strangers = || self.0.values().filter(is_stranger);
         if strangers().count() < limit {
             return true;
         }
 
-        let offer = strangers().find(|link| matches!(link.stage, Stage::Offered(_)));
-        let oldest =
-            offer.or_else(|| strangers().find(|link| now >= link.since + STRANGER_SEAT_KEPT));
-        let Some(number) = oldest.map(|link| link.number) else {
+        let offer = strangers().find(|link| matches!(link.stage, LinkStage::Offered(_)));
+        let oldest = offer
+            .or_else(|| strangers().find(|link| now >= link.created_at + STRANGER_GRACE_PERIOD));
+        let Some(number) = oldest.map(|link| link.id) else {
             return false;
         };
 
         if let Some(mut link) = self.0.remove(&number) {
-            link.cut(out);
+            link.abort(out);
         }
         true
     }
 
-    pub fn has_room(&self) -> bool {
+    pub fn has_capacity(&self) -> bool {
         self.0.len() < LINKS_MAX
     }
 
     /// The links whose boxes match a predicate.
-    pub fn on(&mut self, predicate: impl Fn(&Way) -> bool) -> impl Iterator<Item = &mut BoxLink> {
-        self.0.values_mut().filter(move |link| predicate(&link.way))
+    pub fn matching_mut(
+        &mut self,
+        predicate: impl Fn(&BoxPair) -> bool,
+    ) -> impl Iterator<Item = &mut BoxLink> {
+        self.0
+            .values_mut()
+            .filter(move |link| predicate(&link.boxes))
     }
 
     /// Ends the links through a market without another frame.
     pub fn abort_at(&mut self, market: &MarketUrl, out: &mut Output) {
-        for link in self.on(|way| way.market.url == *market) {
-            link.cut(out);
+        for link in self.matching_mut(|way| way.market.url == *market) {
+            link.abort(out);
         }
     }
 }

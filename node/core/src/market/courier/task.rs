@@ -1,4 +1,4 @@
-//! Drives the [`Office`], and makes its calls to markets side by side.
+//! Drives the [`Courier`], and makes its calls to markets side by side.
 
 use std::{collections::HashMap, panic::AssertUnwindSafe};
 
@@ -11,12 +11,12 @@ use futures::{
 use tokio::sync::mpsc;
 
 use super::{
-    limits::GOODBYE,
-    office::Office,
-    work::{Call, Order, Outcome},
+    limits::SHUTDOWN_TIMEOUT,
+    machine::Courier,
+    messages::{Call, Order, Outcome},
 };
 use crate::{
-    market::{client::Client, clients::Clients},
+    market::{client::MarketClient, client_pool::ClientPool},
     system::{Environment, Instant},
 };
 
@@ -24,31 +24,33 @@ use crate::{
 /// drops every secret.
 pub async fn serve(
     environment: &'static dyn Environment,
-    clients: Clients,
+    clients: ClientPool,
     orders: mpsc::UnboundedReceiver<Order>,
     events: mpsc::Sender<Event>,
 ) {
-    let office = Office::new(Box::new(allod_platform::rng()));
-    let mut task = Task {
-        office,
+    let office = Courier::new(Box::new(allod_platform::rng()));
+    let mut task = CourierTask {
+        courier: office,
         clients,
         calls: FuturesUnordered::new(),
         reads: HashMap::new(),
     };
     task.serve(environment, orders, events).await;
-    environment.timeout(GOODBYE, task.leave()).await;
+    environment
+        .timeout(SHUTDOWN_TIMEOUT, task.shut_down())
+        .await;
 }
 
-struct Task {
-    office: Office,
-    clients: Clients,
+struct CourierTask {
+    courier: Courier,
+    clients: ClientPool,
     /// A call that was cancelled, or that panicked, has no outcome.
     calls: FuturesUnordered<BoxFuture<'static, Option<(MarketUrl, Outcome)>>>,
     /// The reads under way, by their numbers.
     reads: HashMap<u64, AbortHandle>,
 }
 
-impl Task {
+impl CourierTask {
     async fn serve(
         &mut self,
         environment: &dyn Environment,
@@ -56,20 +58,20 @@ impl Task {
         events: mpsc::Sender<Event>,
     ) {
         loop {
-            let wake = self.office.advance(Instant::now());
+            let wake = self.courier.advance(Instant::now());
             self.start_calls();
-            let has_events = !self.office.out.events.is_empty();
+            let has_events = !self.courier.out.events.is_empty();
             tokio::select! {
                 order = orders.recv() => {
                     let Some(order) = order else { return };
-                    self.office.order(order, Instant::now());
+                    self.courier.handle_order(order, Instant::now());
                     while let Ok(order) = orders.try_recv() {
-                        self.office.order(order, Instant::now());
+                        self.courier.handle_order(order, Instant::now());
                     }
                 }
-                Some(ended) = self.calls.next() => self.ended(ended),
+                Some(ended) = self.calls.next() => self.on_call_ended(ended),
                 Ok(mut permit) = events.reserve(), if has_events => {
-                    while let Some(event) = self.office.out.events.pop_front() {
+                    while let Some(event) = self.courier.out.events.pop_front() {
                         permit.send(event);
                         let Ok(next) = events.try_reserve() else { break };
                         permit = next;
@@ -82,32 +84,33 @@ impl Task {
 
     /// Posts what is queued and a `Close` for each link, so that peers need not wait to learn that
     /// we left.
-    async fn leave(&mut self) {
-        self.office.leave();
+    async fn shut_down(&mut self) {
+        self.courier.shut_down();
         loop {
-            self.office.advance(Instant::now());
+            self.courier.advance(Instant::now());
             self.start_calls();
             let Some(ended) = self.calls.next().await else {
                 return;
             };
-            self.ended(ended);
+            self.on_call_ended(ended);
         }
     }
 
-    fn ended(&mut self, call: Option<(MarketUrl, Outcome)>) {
+    fn on_call_ended(&mut self, call: Option<(MarketUrl, Outcome)>) {
         let Some((market, outcome)) = call else {
             return;
         };
         if let Outcome::Read { number, .. } = &outcome {
             self.reads.remove(number);
         }
-        self.office.outcome(&market, outcome, Instant::now());
+        self.courier
+            .handle_outcome(&market, outcome, Instant::now());
     }
 
     /// Starts the calls that the state machine has queued, and aborts the reads that it has
     /// cancelled.
     fn start_calls(&mut self) {
-        for (access, call) in self.office.out.calls.drain(..) {
+        for (access, call) in self.courier.out.calls.drain(..) {
             let read_number = match &call {
                 Call::Read { number, .. } => Some(*number),
                 _ => None,
@@ -125,7 +128,7 @@ impl Task {
             }
         }
 
-        for number in self.office.out.cancelled.drain(..) {
+        for number in self.courier.out.cancelled_reads.drain(..) {
             if let Some(read) = self.reads.remove(&number) {
                 read.abort();
             }
@@ -134,7 +137,7 @@ impl Task {
 }
 
 /// Makes one call to a market.
-async fn perform(client: &Client, call: Call) -> Outcome {
+async fn perform(client: &MarketClient, call: Call) -> Outcome {
     match call {
         Call::Read {
             number,
@@ -142,20 +145,20 @@ async fn perform(client: &Client, call: Call) -> Outcome {
             wait,
         } => Outcome::Read {
             number,
-            mail: client.read(&boxes, wait).await,
+            mail: client.read_boxes(&boxes, wait).await,
         },
         Call::Open(secret) => Outcome::Opened {
             name: secret.name(),
-            opened: client.open(&secret).await,
+            opened: client.open_box(&secret).await,
         },
         Call::Close(secret) => {
             // A box that stays expires by itself.
-            let _ = client.close(&secret).await;
+            let _ = client.close_box(&secret).await;
             Outcome::Closed
         }
         Call::Post { to, post, sender } => Outcome::Posted {
             sender,
-            posted: client.post(to, post).await.map(drop),
+            posted: client.post_to_box(to, post).await.map(drop),
         },
     }
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use allod_protocol::{
     model::id::{OutboundId, RelationshipId},
     step::{
-        effect::{Channel, Errand, Serves},
+        effect::{BoxAudience, Channel, MarketAction},
         event::Event,
     },
     wire::{
@@ -20,12 +20,12 @@ use self::world::{ANA, BO, World, access, own_box, route};
 use super::{
     Order,
     limits::*,
-    office::Office,
-    work::{Call, LinkCommand, Outcome, Sender},
+    machine::Courier,
+    messages::{Call, LinkCommand, Outcome, PostOrigin},
 };
 
 const DIAL: OutboundId = OutboundId(1);
-const PEER: Serves = Serves::Peer(RelationshipId::from_bytes([7; 16]));
+const PEER: BoxAudience = BoxAudience::Peer(RelationshipId::from_bytes([7; 16]));
 
 fn kept(number: u8) -> Vec<u8> {
     Post::Kept {
@@ -62,7 +62,7 @@ fn frames_that_are_read_again_after_a_restart_reach_no_engine_and_end_the_old_li
     let mut world = World::new();
     let (link, _) = world.connect();
     world.restart(BO);
-    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
     assert!(world.events(BO).is_empty());
     assert!(matches!(world.events(ANA)[..], [Event::LinkDown { link: down }] if down == link));
 }
@@ -71,7 +71,7 @@ fn frames_that_are_read_again_after_a_restart_reach_no_engine_and_end_the_old_li
 fn a_frame_counts_only_in_the_box_of_its_link() {
     let mut world = World::new();
     world.connect();
-    world.errand(BO, Errand::Open(own_box("one", 9, PEER)));
+    world.errand(BO, MarketAction::Open(own_box("one", 9, PEER)));
     let request = Frame {
         part: Part::SessionRequest(5),
         ..world.last_frame("one", BO)
@@ -86,12 +86,12 @@ fn a_frame_counts_only_in_the_box_of_its_link() {
 fn boxes_are_tried_only_after_the_addresses_had_their_head_start_or_failed() {
     for (is_up, fails_early) in [(true, false), (false, true), (false, false)] {
         let mut world = World::new();
-        world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+        world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
         let addresses = vec!["/ip4/192.0.2.1/tcp/1".to_owned()];
         let boxes = vec![route("one")];
         world.errand(
             ANA,
-            Errand::Dial {
+            MarketAction::Dial {
                 outbound_id: DIAL,
                 addresses,
                 boxes,
@@ -126,14 +126,17 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
     let mut world = World::new();
     world.errand(
         ANA,
-        Errand::Dial {
+        MarketAction::Dial {
             outbound_id: DIAL,
             addresses: Vec::new(),
             boxes: vec![route("one")],
         },
     );
-    world.errand(BO, Errand::Open(own_box("one", BO, Serves::Counter)));
-    world.pass(CALL_AGAIN_AFTER[0]);
+    world.errand(
+        BO,
+        MarketAction::Open(own_box("one", BO, BoxAudience::Counter)),
+    );
+    world.pass(RETRY_DELAYS[0]);
     let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else {
         panic!()
     };
@@ -145,20 +148,20 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
 #[test]
 fn closing_a_box_ends_the_dials_that_await_their_answer_there() {
     let mut world = World::new();
-    world.errand(ANA, Errand::Open(own_box("one", ANA, PEER)));
+    world.errand(ANA, MarketAction::Open(own_box("one", ANA, PEER)));
     world.errand(
         ANA,
-        Errand::Dial {
+        MarketAction::Dial {
             outbound_id: DIAL,
             addresses: Vec::new(),
             boxes: vec![route("one")],
         },
     );
-    world.errand(ANA, Errand::Close(own_box("one", ANA, PEER)));
+    world.errand(ANA, MarketAction::Close(own_box("one", ANA, PEER)));
     assert!(matches!(world.events(ANA)[..], [Event::DialFailed { .. }]));
 
     let calls = world.calls[ANA];
-    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
     world.pass(DIAL_TIMEOUT);
     assert!(world.events(ANA).is_empty());
     assert_eq!((world.calls[ANA], world.boxes.len()), (calls, 1));
@@ -168,8 +171,8 @@ fn closing_a_box_ends_the_dials_that_await_their_answer_there() {
 fn one_living_market_is_enough_and_its_end_is_the_end_of_the_link() {
     let mut world = World::new();
     world.kill("one");
-    world.errand(BO, Errand::Open(own_box("two", BO, PEER)));
-    let dial = || Errand::Dial {
+    world.errand(BO, MarketAction::Open(own_box("two", BO, PEER)));
+    let dial = || MarketAction::Dial {
         outbound_id: DIAL,
         addresses: Vec::new(),
         boxes: vec![route("one"), route("two")],
@@ -198,7 +201,7 @@ fn an_idle_link_is_cheap_and_a_peer_that_vanished_is_noticed() {
 
     world.restart(BO);
     world.request(ANA, link, 2);
-    world.pass(DOUBT_AFTER + PING_TIMEOUT);
+    world.pass(PING_AFTER_REQUEST + PING_TIMEOUT);
     assert!(matches!(
         world.events(ANA)[..],
         [Event::LinkDown { .. }, Event::Failed { .. }]
@@ -209,7 +212,7 @@ fn an_idle_link_is_cheap_and_a_peer_that_vanished_is_noticed() {
 fn a_node_that_leaves_tells_its_peers_and_reads_no_more() {
     let mut world = World::new();
     world.connect();
-    world.offices[BO].leave();
+    world.offices[BO].shut_down();
     world.settle();
     assert!(matches!(world.events(ANA)[..], [Event::LinkDown { .. }]));
     let calls = world.calls[BO];
@@ -220,7 +223,7 @@ fn a_node_that_leaves_tells_its_peers_and_reads_no_more() {
 #[test]
 fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
     let mut world = World::new();
-    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
     let reply = own_box("one", ANA, PEER).secret.name();
     world.boxes.insert((access("one").url, reply), Vec::new());
 
@@ -286,10 +289,10 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
 #[test]
 fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
     let mut world = World::new();
-    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
     world.errand(
         ANA,
-        Errand::Dial {
+        MarketAction::Dial {
             outbound_id: DIAL,
             addresses: Vec::new(),
             boxes: vec![route("one")],
@@ -333,12 +336,12 @@ fn a_kept_post_comes_before_a_failed_dial_and_says_which_box_had_it() {
         );
     }
 
-    world.offices[BO].order(
-        Order::Errand(Errand::Open(own_box("one", 9, Serves::Counter))),
+    world.offices[BO].handle_order(
+        Order::Errand(MarketAction::Open(own_box("one", 9, BoxAudience::Counter))),
         world.now,
     );
-    world.offices[BO].order(
-        Order::Errand(Errand::Open(own_box("one", BO, PEER))),
+    world.offices[BO].handle_order(
+        Order::Errand(MarketAction::Open(own_box("one", BO, PEER))),
         world.now,
     );
     world.order(
@@ -366,7 +369,7 @@ fn a_kept_post_comes_before_a_failed_dial_and_says_which_box_had_it() {
 fn a_crowded_market_that_ends_each_wait_at_once_is_asked_once_a_second() {
     let mut world = World::new();
     world.is_crowded = true;
-    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
     let before = world.calls[BO];
     world.pass(60 * PAUSE_MIN);
     assert_eq!(world.calls[BO] - before, 60);
@@ -379,17 +382,17 @@ fn a_crowded_market_that_ends_each_wait_at_once_is_asked_once_a_second() {
 #[test]
 fn no_box_is_read_while_the_engine_is_behind() {
     let mut world = World::new();
-    world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+    world.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
     (0..100).for_each(|number| world.put("one", BO, kept(number)));
-    assert_eq!(world.events(BO).len(), EVENTS_WAITING);
+    assert_eq!(world.events(BO).len(), PENDING_EVENTS_MAX);
     world.settle();
-    assert_eq!(world.events(BO).len(), 100 - EVENTS_WAITING);
+    assert_eq!(world.events(BO).len(), 100 - PENDING_EVENTS_MAX);
 }
 
 #[test]
 fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
     let mut world = World::new();
-    world.errand(BO, Errand::Open(own_box("two", BO, PEER)));
+    world.errand(BO, MarketAction::Open(own_box("two", BO, PEER)));
     let boxes = |markets: &[&str]| {
         markets
             .iter()
@@ -398,7 +401,7 @@ fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
     };
     world.errand(
         ANA,
-        Errand::Keep {
+        MarketAction::Store {
             outbound_id: DIAL,
             boxes: boxes(&["one", "two"]),
             post: kept(1),
@@ -407,7 +410,7 @@ fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
 
     world.errand(
         ANA,
-        Errand::Keep {
+        MarketAction::Store {
             outbound_id: DIAL,
             boxes: boxes(&["one"]),
             post: kept(2),
@@ -416,7 +419,7 @@ fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
     world.pass(Duration::from_secs(600));
     assert!(matches!(
         world.events(ANA)[..],
-        [Event::Stored { .. }, Event::Failed { .. }]
+        [Event::PostStored { .. }, Event::Failed { .. }]
     ));
     assert_eq!(world.calls[ANA], 3);
 }
@@ -424,7 +427,7 @@ fn a_kept_post_is_stored_if_any_market_takes_it_and_is_never_posted_again() {
 #[test]
 fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
     let mut world = World::new();
-    (10..40).for_each(|owner| world.errand(BO, Errand::Open(own_box("one", owner, PEER))));
+    (10..40).for_each(|owner| world.errand(BO, MarketAction::Open(own_box("one", owner, PEER))));
     world.box_news.clear();
     world.boxes.clear();
     world.pass(2 * REOPEN_AFTER);
@@ -440,7 +443,7 @@ fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
 
 #[test]
 fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
-    let mut office = Office::new(Box::new(allod_platform::rng()));
+    let mut office = Courier::new(Box::new(allod_platform::rng()));
     let now = Instant::now();
     let slow = access("slow");
     let to = route("slow").to;
@@ -452,7 +455,7 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
         .encode()
     };
 
-    let sent = |office: &mut Office| -> Vec<Vec<u8>> {
+    let sent = |office: &mut Courier| -> Vec<Vec<u8>> {
         let posts = office.out.calls.drain(..);
         posts
             .filter_map(|(_, call)| {
@@ -468,8 +471,8 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
     for number in 1..=3 {
         let outbound_id = OutboundId(number.into());
         let boxes = vec![(slow.clone(), to)];
-        office.order(
-            Order::Errand(Errand::Keep {
+        office.handle_order(
+            Order::Errand(MarketAction::Store {
                 outbound_id,
                 boxes,
                 post: kept(number),
@@ -479,10 +482,10 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
     }
     assert_eq!(sent(&mut office), [kept(1)]);
 
-    office.outcome(
+    office.handle_outcome(
         &slow.url,
         Outcome::Posted {
-            sender: Sender::Keep(OutboundId(1)),
+            sender: PostOrigin::KeptPost(OutboundId(1)),
             posted: Ok(()),
         },
         now,
@@ -495,8 +498,8 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
     }
     .encode();
     for (outbound_id, post) in [(OutboundId(4), recall.clone()), (OutboundId(5), kept(5))] {
-        office.order(
-            Order::Errand(Errand::Keep {
+        office.handle_order(
+            Order::Errand(MarketAction::Store {
                 outbound_id,
                 boxes: vec![(slow.clone(), to)],
                 post,
@@ -505,10 +508,10 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
         );
     }
 
-    office.outcome(
+    office.handle_outcome(
         &slow.url,
         Outcome::Posted {
-            sender: Sender::Keep(OutboundId(3)),
+            sender: PostOrigin::KeptPost(OutboundId(3)),
             posted: Ok(()),
         },
         now,

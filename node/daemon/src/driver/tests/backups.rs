@@ -1,6 +1,6 @@
 //! Tests of what happens while a backup is written.
 
-use allod_core::{backup::ClosedBackup, kind::KindWord};
+use allod_core::{backup::ClosedBackup, kind::ConfiguredKind};
 use allod_crypto::{Phrase, Protection, Vault};
 use allod_home::{backup::BackupFile, config::Settings};
 
@@ -25,7 +25,12 @@ async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure
 
     rig.store.scans.lock().unwrap().clear();
     let (reply, made) = oneshot::channel();
-    let settings = Settings::new("node".to_owned(), "alice".to_owned(), KindWord::Person, 0);
+    let settings = Settings::new(
+        "node".to_owned(),
+        "alice".to_owned(),
+        ConfiguredKind::Person,
+        0,
+    );
     let file = tempfile::tempfile().unwrap();
     {
         // The backup's first step needs this lock.
@@ -48,7 +53,7 @@ async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure
 async fn a_change_does_not_wait_for_a_backup_and_is_not_in_it() {
     let (reply, answer) = oneshot::channel();
     let (rig, phrase, made) = backup_before(Order::Command {
-        command: set().erase(),
+        command: set().into_any(),
         reply,
     })
     .await;

@@ -32,7 +32,7 @@ async fn an_engine_hears_of_addresses_that_came_while_the_node_was_locked() {
 
     // Callers and the network take turns.
     for _ in 0..2 {
-        rig.engine.store().await.unwrap();
+        rig.engine.store_state().await.unwrap();
     }
 
     rig.script.seen();
@@ -80,7 +80,7 @@ async fn while_locked_commands_and_requests_are_refused_and_links_are_closed() {
     rig.events.send(request(4, 2, b"x")).await.unwrap();
     assert_eq!(rig.command().await, "close 4");
     assert_eq!(rig.command().await, "refuse 2");
-    assert!(rig.engine.store().await.unwrap().locked);
+    assert!(rig.engine.store_state().await.unwrap().locked);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -118,7 +118,7 @@ async fn locking_tells_those_who_wait() {
     rig.engine
         .orders
         .try_send(Order::Command {
-            command: long.erase(),
+            command: long.into_any(),
             reply,
         })
         .unwrap();
@@ -185,7 +185,7 @@ async fn a_rotation_reaches_the_vault_file_before_the_engine_is_told() {
     assert!(rig.script.seen().contains(&"VaultReplaced".to_owned()));
     let vault = rig
         .vault_file
-        .open(&allod_home::vault_file::Key::None)
+        .unlock(&allod_home::vault_file::VaultSecret::None)
         .unwrap();
     assert!(vault.bucket(1).previous().is_some());
 }
@@ -220,7 +220,7 @@ async fn a_rotation_that_does_not_reach_the_vault_file_ends_the_thread() {
 async fn the_engine_writes_what_it_holds_before_it_goes() {
     let rig = Rig::open().await;
     rig.engine.run(set()).await.unwrap();
-    assert_eq!(rig.event_buffer.newest(), 1);
+    assert_eq!(rig.event_buffer.newest_number(), 1);
     rig.script.seen();
     rig.engine.lock().await.unwrap();
     assert_eq!(rig.script.seen(), ["Closing"]);
@@ -250,9 +250,9 @@ async fn no_step_follows_one_that_replaces_the_vault_until_it_is_replaced() {
     };
 
     let asked: Vec<_> = [
-        command::Status {}.erase(),
-        command::Remove { path: path() }.erase(),
-        set().erase(),
+        command::Status {}.into_any(),
+        command::Remove { path: path() }.into_any(),
+        set().into_any(),
     ]
     .into_iter()
     .map(|command| {
@@ -279,7 +279,7 @@ async fn whoever_changes_a_passphrase_is_told_why_its_vault_was_not_written() {
     let rig = Rig::open().await;
     // A file can't replace a directory.
     std::fs::create_dir(rig.vault_file.path()).unwrap();
-    let failure = rig.engine.protect(None).await.unwrap_err();
+    let failure = rig.engine.change_passphrase(None).await.unwrap_err();
     assert_eq!(failure.id, "node-home-io");
     assert_eq!(rig.end.await.unwrap(), ThreadExit::Vault(failure));
 }

@@ -28,7 +28,7 @@ struct Observance {
 
 impl Zones {
     /// Reads all zones of the file first, since a zone may come after the events that use it.
-    pub(super) fn of(lines: &[(u64, String)]) -> Self {
+    pub(super) fn parse(lines: &[(u64, String)]) -> Self {
         let mut zones = HashMap::new();
         let mut open = None::<(String, Vec<Observance>)>;
         for property in lines.iter().filter_map(|(_, text)| Property::parse(text)) {
@@ -37,13 +37,15 @@ impl Zones {
             match (property.name.as_str(), &mut open) {
                 ("BEGIN", _) if is_zone => open = Some((String::new(), Vec::new())),
                 ("END", _) if is_zone => zones.extend(open.take()),
-                ("TZID", Some((name, _))) => {
-                    property.text().trim().trim_matches('"').clone_into(name)
-                }
+                ("TZID", Some((name, _))) => property
+                    .unescaped_value()
+                    .trim()
+                    .trim_matches('"')
+                    .clone_into(name),
                 ("BEGIN", Some((_, parts))) => parts.push(Observance::default()),
                 (name, Some((_, parts))) => {
                     if let Some(part) = parts.last_mut() {
-                        part.take(name, value);
+                        part.set_property(name, value);
                     }
                 }
                 _ => {}
@@ -57,7 +59,7 @@ impl Zones {
     ///
     /// As RFC 5545 says, a time that is skipped or comes twice is read by the offset before the
     /// change.
-    pub(super) fn moment(&self, zone: &str, time: DateTime) -> Option<Timestamp> {
+    pub(super) fn resolve(&self, zone: &str, time: DateTime) -> Option<Timestamp> {
         let parts = self.0.get(zone)?;
         let mut changes = Vec::new();
         for part in parts {
@@ -66,7 +68,7 @@ impl Zones {
             let skipped =
                 SignedDuration::from_secs(i64::from((to.seconds() - from.seconds()).max(0)));
             let past = part
-                .changes(time.year())?
+                .transitions(time.year())?
                 .into_iter()
                 .filter(|at| time.duration_since(*at) >= skipped);
             changes.extend(past.map(|at| (at, to)));
@@ -82,19 +84,21 @@ impl Zones {
 }
 
 impl Observance {
-    fn take(&mut self, name: &str, value: &str) {
+    fn set_property(&mut self, name: &str, value: &str) {
         match name {
-            "DTSTART" => self.start = local(value),
-            "TZOFFSETFROM" => self.from = offset(value),
-            "TZOFFSETTO" => self.to = offset(value),
+            "DTSTART" => self.start = parse_local_time(value),
+            "TZOFFSETFROM" => self.from = parse_offset(value),
+            "TZOFFSETTO" => self.to = parse_offset(value),
             "RRULE" => self.rule = value.to_uppercase(),
-            "RDATE" => self.dates.extend(value.split(',').filter_map(local)),
+            "RDATE" => self
+                .dates
+                .extend(value.split(',').filter_map(parse_local_time)),
             _ => {}
         }
     }
 
     /// Returns enough of its transitions to include the last one before any time in this year.
-    fn changes(&self, year: i16) -> Option<Vec<DateTime>> {
+    fn transitions(&self, year: i16) -> Option<Vec<DateTime>> {
         let start = self.start?;
         let mut changes = [&[start][..], &self.dates].concat();
         if self.rule.is_empty() {
@@ -123,7 +127,9 @@ impl Observance {
 
         let until = match (rule.get("UNTIL"), rule.get("COUNT")) {
             // It is in UTC, so the last change may be up to a day later on the local clock.
-            (Some(until), _) => local(until)?.saturating_add(SignedDuration::from_hours(24)),
+            (Some(until), _) => {
+                parse_local_time(until)?.saturating_add(SignedDuration::from_hours(24))
+            }
             (_, Some(count)) => {
                 let last = start
                     .year()
@@ -135,7 +141,7 @@ impl Observance {
         let last = year.min(until.year());
 
         for year in [last.saturating_sub(1), last] {
-            let at = day_in(year, &rule, start.date())?.to_datetime(start.time());
+            let at = day_of_rule(year, &rule, start.date())?.to_datetime(start.time());
             if (start..=until).contains(&at) {
                 changes.push(at);
             }
@@ -146,7 +152,7 @@ impl Observance {
 
 /// The day that a yearly rule names: `BYDAY=-1SU`, `BYDAY=SU;BYMONTHDAY=8,9,10,11,12,13,14`, or a
 /// fixed day.
-fn day_in(year: i16, rule: &HashMap<&str, &str>, start: Date) -> Option<Date> {
+fn day_of_rule(year: i16, rule: &HashMap<&str, &str>, start: Date) -> Option<Date> {
     let month = rule
         .get("BYMONTH")
         .map_or(Some(start.month()), |month| month.parse().ok())?;
@@ -181,12 +187,12 @@ fn day_in(year: i16, rule: &HashMap<&str, &str>, start: Date) -> Option<Date> {
     }
 }
 
-fn local(text: &str) -> Option<DateTime> {
+fn parse_local_time(text: &str) -> Option<DateTime> {
     text.trim().trim_end_matches('Z').parse().ok()
 }
 
 /// `+0200`, or with seconds `-013015`.
-fn offset(text: &str) -> Option<Offset> {
+fn parse_offset(text: &str) -> Option<Offset> {
     let part = |at: usize| text.get(at..at + 2)?.parse::<i32>().ok();
     let seconds = part(1)? * 3600 + part(3)? * 60 + part(5).unwrap_or(0);
     match text.get(..1)? {

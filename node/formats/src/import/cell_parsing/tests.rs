@@ -5,22 +5,25 @@ use proptest::prelude::*;
 use super::*;
 
 fn numbers(cells: &[&str]) -> Vec<Option<String>> {
-    let mut seen = Numbers::default();
+    let mut seen = NumberFormat::default();
     cells.iter().for_each(|cell| {
         seen.observe(cell);
     });
     cells
         .iter()
-        .map(|cell| seen.amount(cell).map(|amount| amount.signed().to_string()))
+        .map(|cell| {
+            seen.parse_amount(cell)
+                .map(|amount| amount.signed().to_string())
+        })
         .collect()
 }
 
 fn days(cells: &[&str]) -> Vec<Option<String>> {
-    let mut seen = Days::default();
+    let mut seen = DateFormat::default();
     cells.iter().for_each(|cell| seen.observe(cell));
     cells
         .iter()
-        .map(|cell| seen.date(cell, None).map(|date| date.to_string()))
+        .map(|cell| seen.parse_date(cell, None).map(|date| date.to_string()))
         .collect()
 }
 
@@ -88,7 +91,7 @@ fn what_stands_beside_a_number_is_read_with_it() {
         ("Fr.12.50", "12.5", Some("CHF")),
         ("8,2 kWh", "8.2", Some("kWh")),
     ] {
-        let read = Numbers::default().amount(text);
+        let read = NumberFormat::default().parse_amount(text);
         let told = read.map_or_else(String::new, |amount| amount.signed().to_string());
         assert_eq!(
             (told.as_str(), read.and_then(|amount| amount.measure)),
@@ -109,32 +112,32 @@ fn a_month_may_have_a_name_in_any_common_language() {
         "5 de marzo de 2021",
         "2021 Mar 5",
     ] {
-        let read = Days::default()
-            .date(text, Some(20))
+        let read = DateFormat::default()
+            .parse_date(text, Some(20))
             .map(|date| date.to_string());
         assert_eq!(read.as_deref(), Some("2021-03-05"), "{text}");
     }
     assert_eq!(
-        Days::default()
-            .date("1er août 2024", None)
+        DateFormat::default()
+            .parse_date("1er août 2024", None)
             .unwrap()
             .to_string(),
         "2024-08-01"
     );
 
     for text in ["5 Bahn 2021", "March 2021", "31 Feb 2021", "5 Mar 21 7"] {
-        assert_eq!(Days::default().date(text, None), None, "{text}");
+        assert_eq!(DateFormat::default().parse_date(text, None), None, "{text}");
     }
 }
 
 #[test]
 fn an_hour_is_told_from_its_day() {
-    assert_eq!(without_hour("2024-03-05T12:30"), ("2024-03-05", true));
+    assert_eq!(strip_time("2024-03-05T12:30"), ("2024-03-05", true));
     assert_eq!(
-        without_hour("May 23, 2023, 12:40:57 PM"),
+        strip_time("May 23, 2023, 12:40:57 PM"),
         ("May 23, 2023", true)
     );
-    assert_eq!(without_hour("05.03.2024"), ("05.03.2024", false));
+    assert_eq!(strip_time("05.03.2024"), ("05.03.2024", false));
 }
 
 #[test]
@@ -159,8 +162,8 @@ fn a_day_that_can_be_read_in_two_ways_is_none() {
     assert_eq!(days(&["13/04/2026", "04/13/2026", "03/04/2026"])[2], None);
     assert_eq!(days(&["22.02.18"]), [None]);
     assert_eq!(
-        Days::default()
-            .date("22.02.18", Some(20))
+        DateFormat::default()
+            .parse_date("22.02.18", Some(20))
             .unwrap()
             .to_string(),
         "2018-02-22"
@@ -180,24 +183,25 @@ fn a_moment_needs_its_zone() {
         "2018-02-25 12:34:56 UTC",
     ] {
         assert_eq!(
-            instant(text).unwrap().to_string(),
+            parse_instant(text).unwrap().to_string(),
             "2018-02-25T12:34:56Z",
             "{text}"
         );
     }
-    assert_eq!(instant("2018-02-25 12:34:56"), None);
+    assert_eq!(parse_instant("2018-02-25 12:34:56"), None);
 }
 
 proptest! {
     #[test]
     fn no_text_makes_it_stumble(text in any::<String>(), digits in "[0-9.,/ +:TZ-]{0,30}") {
         for text in [text, digits] {
-            let mut numbers = Numbers::default();
-            let mut days = Days::default();
+            let mut numbers = NumberFormat::default();
+            let mut days = DateFormat::default();
             numbers.observe(&text);
             days.observe(&text);
-            let _ = (numbers.amount(&text), days.date(&text, Some(20)), days.is_unclear(&text), without_hour(&text),
-                instant(&text));
+            let _ = (numbers.parse_amount(&text), days.parse_date(&text, Some(20)),
+                days.is_ambiguous(&text), strip_time(&text),
+                parse_instant(&text));
         }
     }
 }

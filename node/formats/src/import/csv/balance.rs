@@ -16,7 +16,7 @@ pub(super) struct Line<'t> {
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
     /// All balances are consistent, or there are none.
-    Follows,
+    Consistent,
     /// These lines do not follow from the one before.
     Gaps(Vec<u64>),
     /// Most lines are inconsistent, so the file is filtered or sorted differently.
@@ -25,12 +25,12 @@ pub(super) enum Verdict {
 
 /// Two consecutive balances of an account, and the sum that was paid between them in either order
 /// of the file.
-struct Link {
+struct BalanceStep {
     line: u64,
     first: Decimal,
     second: Decimal,
-    downwards: Decimal,
-    upwards: Decimal,
+    paid_if_oldest_first: Decimal,
+    paid_if_newest_first: Decimal,
 }
 
 /// Compares the balances with the amounts, in the order of the file that explains more of them.
@@ -39,13 +39,13 @@ pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
     let mut balance_changes = false;
     let mut gaps_if_oldest_first = Vec::new();
     let mut gaps_if_newest_first = Vec::new();
-    for step in links(lines) {
+    for step in balance_steps(lines) {
         count += 1;
         balance_changes |= step.first != step.second;
-        if !step.falls() {
+        if !step.holds_if_oldest_first() {
             gaps_if_oldest_first.push(step.line);
         }
-        if !step.rises() {
+        if !step.holds_if_newest_first() {
             gaps_if_newest_first.push(step.line);
         }
     }
@@ -58,7 +58,7 @@ pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
 
     // Some banks repeat today's balance on every line.
     if !balance_changes || gaps.is_empty() {
-        return Verdict::Follows;
+        return Verdict::Consistent;
     }
 
     if gaps.len() * 2 > count {
@@ -69,62 +69,71 @@ pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
 }
 
 /// How many changes of the balance follow from the amounts, and how many there are.
-pub(super) fn holding<'t>(lines: impl Iterator<Item = Line<'t>>) -> (usize, usize) {
+pub(super) fn count_consistent<'t>(lines: impl Iterator<Item = Line<'t>>) -> (usize, usize) {
     let mut oldest_first = 0;
     let mut newest_first = 0;
     let mut count = 0;
-    for step in links(lines).filter(|step| step.first != step.second) {
-        oldest_first += usize::from(step.falls());
-        newest_first += usize::from(step.rises());
+    for step in balance_steps(lines).filter(|step| step.first != step.second) {
+        oldest_first += usize::from(step.holds_if_oldest_first());
+        newest_first += usize::from(step.holds_if_newest_first());
         count += 1;
     }
     (oldest_first.max(newest_first), count)
 }
 
-impl Link {
-    fn falls(&self) -> bool {
-        self.first.plus(self.downwards) == Some(self.second)
+impl BalanceStep {
+    fn holds_if_oldest_first(&self) -> bool {
+        self.first.checked_add(self.paid_if_oldest_first) == Some(self.second)
     }
 
-    fn rises(&self) -> bool {
-        self.second.plus(self.upwards) == Some(self.first)
+    fn holds_if_newest_first(&self) -> bool {
+        self.second.checked_add(self.paid_if_newest_first) == Some(self.first)
     }
 }
 
 /// Pairs each balance with the previous one of its account. Lines without a balance add to the sum
 /// between them.
-fn links<'t>(lines: impl Iterator<Item = Line<'t>>) -> impl Iterator<Item = Link> {
-    struct Open {
+fn balance_steps<'t>(lines: impl Iterator<Item = Line<'t>>) -> impl Iterator<Item = BalanceStep> {
+    struct LastBalance {
         balance: Decimal,
-        downwards: Decimal,
-        upwards: Decimal,
+        paid_if_oldest_first: Decimal,
+        paid_if_newest_first: Decimal,
     }
     let zero = Decimal::new(0, 0);
-    let mut last_balances: HashMap<&str, Open> = HashMap::new();
+    let mut last_balances: HashMap<&str, LastBalance> = HashMap::new();
     lines.filter_map(move |line| {
         let Some(balance) = line.balance else {
             let before = last_balances.get_mut(line.account)?;
-            before.downwards = before.downwards.plus(line.amount).unwrap_or(zero);
-            before.upwards = before.upwards.plus(line.amount).unwrap_or(zero);
+            before.paid_if_oldest_first = before
+                .paid_if_oldest_first
+                .checked_add(line.amount)
+                .unwrap_or(zero);
+            before.paid_if_newest_first = before
+                .paid_if_newest_first
+                .checked_add(line.amount)
+                .unwrap_or(zero);
             return None;
         };
 
         let before = last_balances.insert(
             line.account,
-            Open {
+            LastBalance {
                 balance,
-                downwards: zero,
-                upwards: line.amount,
+                paid_if_oldest_first: zero,
+                paid_if_newest_first: line.amount,
             },
         )?;
-        let downwards = before.downwards.plus(line.amount).unwrap_or(zero);
+        let downwards = before
+            .paid_if_oldest_first
+            .checked_add(line.amount)
+            .unwrap_or(zero);
 
-        Some(Link {
+        Some(BalanceStep {
             line: line.line,
             first: before.balance,
             second: balance,
-            downwards,
-            upwards: before.upwards,
+            paid_if_oldest_first: downwards,
+            paid_if_newest_first: before.paid_if_newest_first,
         })
     })
 }
@@ -148,21 +157,21 @@ mod tests {
     fn balances_follow_in_either_order() {
         assert_eq!(
             verdict(&[("5", "105"), ("-3", "102"), ("0.5", "102.5")]),
-            Verdict::Follows
+            Verdict::Consistent
         );
         assert_eq!(
             verdict(&[("0.5", "102.5"), ("-3", "102"), ("5", "105")]),
-            Verdict::Follows
+            Verdict::Consistent
         );
         assert_eq!(
             verdict(&[("5", "105"), ("-3", ""), ("1", "103")]),
-            Verdict::Follows,
+            Verdict::Consistent,
             "not each line tells one"
         );
-        assert_eq!(verdict(&[("5", "105")]), Verdict::Follows);
+        assert_eq!(verdict(&[("5", "105")]), Verdict::Consistent);
         assert_eq!(
             verdict(&[("5", "105"), ("-3", "105"), ("1", "105")]),
-            Verdict::Follows,
+            Verdict::Consistent,
             "one balance for all"
         );
     }

@@ -17,18 +17,18 @@ use allod_protocol::model::{
 };
 use csv::StringRecord;
 
-use super::{
-    super::{
-        ImportError,
-        cell_parsing::{
-            Days, Numbers, by_format, counted_day, is_compact_day, is_day, may_begin_with_year,
-            without_hour,
-        },
-        digest::Digest,
-        names::{SOURCE_ID, numbered},
-        words::{WORDS, Way, is_currency, measure, measured, titled_measure},
+use super::map::{self, DayOrder, Point, TableMap, Topic, plain_title};
+use crate::import::{
+    ImportError,
+    cell_parsing::{
+        DateFormat, NumberFormat, is_compact_date, is_date, may_begin_with_year, parse_serial_date,
+        parse_with_pattern, strip_time,
     },
-    map::{self, DayOrder, Point, TableMap, Topic, plain_title},
+    digest::Digest,
+    names::{SOURCE_ID, numbered_name},
+    vocabulary::{
+        Direction, WORDS, is_currency, parse_measure, split_measure_suffix, split_title_measure,
+    },
 };
 
 const UNNAMED: &str = "unnamed";
@@ -38,10 +38,10 @@ const VALUES_MAX: usize = 24;
 const VALUE_MAX_BYTES: usize = 60;
 
 /// The fields that can date a record, best first.
-pub(super) const DAYS: [&str; 4] = ["date", "from", "at", "value_date"];
+pub(super) const DATE_FIELDS: [&str; 4] = ["date", "from", "at", "value_date"];
 
 /// Whether this is the schema of payments.
-pub(super) fn is_money(schema: &Schema) -> bool {
+pub(super) fn is_payment_schema(schema: &Schema) -> bool {
     schema.kind.as_str() == "transaction"
 }
 
@@ -50,31 +50,31 @@ pub(super) fn is_money(schema: &Schema) -> bool {
 pub(super) struct Column {
     pub(super) title: String,
     /// The title in the form of a field name.
-    pub(super) plain: String,
+    pub(super) plain_title: String,
     /// The plain title without the currency that it names.
-    pub(super) bare: String,
+    pub(super) bare_title: String,
     /// The currency or unit that its title names.
     pub(super) measure: Option<&'static str>,
     /// The field that the column is assigned to.
-    pub(super) name: Option<FieldName>,
+    pub(super) field: Option<FieldName>,
     pub(super) value_type: Option<Type>,
     pub(super) century: Option<u8>,
-    pub(super) numbers: Numbers,
-    pub(super) days: Days,
-    date_format: Option<String>,
+    pub(super) number_format: NumberFormat,
+    pub(super) date_order: DateFormat,
+    date_pattern: Option<String>,
     /// Whether the column holds the amount, which must not be ambiguous.
     pub(super) is_amount: bool,
-    pub(super) seen: Seen,
+    pub(super) stats: CellStats,
 }
 
 /// How many cells of a column there are of each sort.
 #[derive(Default)]
-pub(super) struct Seen {
+pub(super) struct CellStats {
     pub(super) filled: usize,
     pub(super) blank: usize,
-    days: usize,
+    dates: usize,
     /// Numbers such as `260314`, which are dates only if the title or the user says so.
-    compact_days: usize,
+    compact_dates: usize,
     numbers: usize,
     /// Numbers with a fraction, a sign or a currency, as money has them.
     amounts: usize,
@@ -83,49 +83,49 @@ pub(super) struct Seen {
     currencies: usize,
     /// Cells that begin like an IBAN.
     accounts: usize,
-    pub(super) letters: usize,
+    pub(super) total_bytes: usize,
     /// The different values, up to one more than [`VALUES_MAX`].
     values: Vec<String>,
     has_long_value: bool,
-    unclear_day: Option<String>,
-    unclear_number: Option<String>,
+    first_ambiguous_date: Option<String>,
+    first_ambiguous_number: Option<String>,
     /// Hashes of the cells. They are kept only if the title suggests a unique identifier.
     distinct: Option<HashSet<u64>>,
 }
 
-impl Seen {
-    const fn are_all(&self, count: usize) -> bool {
+impl CellStats {
+    const fn is_nearly_all(&self, count: usize) -> bool {
         self.filled > 0 && count * 10 >= self.filled * 9
     }
 
-    const fn are_mostly(&self, count: usize) -> bool {
+    const fn is_at_least_half(&self, count: usize) -> bool {
         self.filled > 0 && count * 2 >= self.filled
     }
 
     /// Whether at least half of the filled cells can be parsed as this type.
-    pub(super) const fn fit(&self, value_type: Type) -> bool {
+    pub(super) const fn fits_type(&self, value_type: Type) -> bool {
         match value_type {
-            Type::Decimal => self.are_mostly(self.numbers),
-            Type::Date => self.are_mostly(self.days + self.compact_days),
+            Type::Decimal => self.is_at_least_half(self.numbers),
+            Type::Date => self.is_at_least_half(self.dates + self.compact_dates),
             _ => self.filled > 0,
         }
     }
 
-    pub(super) const fn are_days(&self) -> bool {
-        self.are_all(self.days)
+    pub(super) const fn are_dates(&self) -> bool {
+        self.is_nearly_all(self.dates)
     }
 
     pub(super) const fn are_numbers(&self) -> bool {
-        self.are_all(self.numbers)
+        self.is_nearly_all(self.numbers)
     }
 
     /// Whether most cells are numbers, and not dates such as `20260314`.
-    pub(super) const fn are_figures(&self) -> bool {
-        self.fit(Type::Decimal) && !self.are_days()
+    pub(super) const fn are_mostly_numbers(&self) -> bool {
+        self.fits_type(Type::Decimal) && !self.are_dates()
     }
 
     pub(super) const fn may_be_money(&self) -> bool {
-        self.amounts > 0 && self.fit(Type::Decimal)
+        self.amounts > 0 && self.fits_type(Type::Decimal)
     }
 
     pub(super) const fn are_currencies(&self) -> bool {
@@ -133,15 +133,15 @@ impl Seen {
     }
 
     pub(super) const fn are_accounts(&self) -> bool {
-        self.are_mostly(self.accounts)
+        self.is_at_least_half(self.accounts)
     }
 
     pub(super) const fn are_texts(&self) -> bool {
-        self.filled > 0 && !self.are_days() && !self.are_numbers() && !self.are_currencies()
+        self.filled > 0 && !self.are_dates() && !self.are_numbers() && !self.are_currencies()
     }
 
     /// The distinct values if they are few and short, or else an empty list.
-    pub(super) fn values(&self) -> &[String] {
+    pub(super) fn distinct_values(&self) -> &[String] {
         if self.values.len() > VALUES_MAX || self.has_long_value {
             &[]
         } else {
@@ -151,10 +151,10 @@ impl Seen {
 
     /// Whether three rows or more all have the same value.
     pub(super) fn is_constant(&self) -> bool {
-        self.filled > 2 && self.values().len() == 1
+        self.filled > 2 && self.distinct_values().len() == 1
     }
 
-    fn note_value(&mut self, cell: &str) {
+    fn record_value(&mut self, cell: &str) {
         if cell.is_empty() || self.has_long_value || self.values.len() > VALUES_MAX {
             return;
         }
@@ -168,55 +168,56 @@ impl Seen {
 impl Column {
     fn new(title: &str) -> Self {
         let plain = plain_title(title);
-        let (bare, measure) = titled_measure(title, &plain);
+        let (bare, measure) = split_title_measure(title, &plain);
         let distinct = WORDS.columns.identifier.contains(&plain).then(HashSet::new);
-        let seen = Seen {
+        let seen = CellStats {
             distinct,
-            ..Seen::default()
+            ..CellStats::default()
         };
         Self {
             title: title.trim().to_owned(),
-            plain,
-            bare,
+            plain_title: plain,
+            bare_title: bare,
             measure,
-            seen,
+            stats: seen,
             ..Self::default()
         }
     }
 
     /// Adds a cell to the statistics, and learns the column's formats from it.
     fn observe(&mut self, cell: &str) {
-        let stats = &mut self.seen;
-        stats.note_value(cell.trim());
-        if WORDS.cells.is_nothing(cell) {
+        let stats = &mut self.stats;
+        stats.record_value(cell.trim());
+        if WORDS.cells.is_placeholder(cell) {
             stats.blank += 1;
             return;
         }
 
         stats.filled += 1;
-        stats.letters += cell.len();
+        stats.total_bytes += cell.len();
         if let Some(distinct) = &mut stats.distinct {
             let mut hasher = DefaultHasher::new();
             cell.trim().hash(&mut hasher);
             distinct.insert(hasher.finish());
         }
 
-        let (day, _) = without_hour(cell);
-        if is_day(day) {
-            stats.days += 1;
-            self.days.observe(day);
-            if stats.unclear_day.is_none() && Days::default().is_unclear(day) {
-                stats.unclear_day = Some(day.to_owned());
+        let (day, _) = strip_time(cell);
+        if is_date(day) {
+            stats.dates += 1;
+            self.date_order.observe(day);
+            if stats.first_ambiguous_date.is_none() && DateFormat::default().is_ambiguous(day) {
+                stats.first_ambiguous_date = Some(day.to_owned());
             }
         }
 
-        stats.compact_days += usize::from(is_compact_day(day));
-        if self.numbers.observe(cell) {
+        stats.compact_dates += usize::from(is_compact_date(day));
+        if self.number_format.observe(cell) {
             stats.fractions += usize::from(cell.contains(['.', ',']));
             stats.numbers += 1;
             stats.amounts += usize::from(!cell.trim().bytes().all(|byte| byte.is_ascii_digit()));
-            if stats.unclear_number.is_none() && Numbers::default().is_unclear(cell) {
-                stats.unclear_number = Some(cell.trim().to_owned());
+            if stats.first_ambiguous_number.is_none() && NumberFormat::default().is_ambiguous(cell)
+            {
+                stats.first_ambiguous_number = Some(cell.trim().to_owned());
             }
         } else {
             let is_iban = |head: &[u8]| {
@@ -224,56 +225,58 @@ impl Column {
                     && head[2..].iter().all(u8::is_ascii_digit)
             };
             stats.accounts += usize::from(cell.len() > 14 && is_iban(&cell.as_bytes()[..4]));
-            stats.currencies += usize::from(measure(cell.trim()).is_some_and(is_currency));
+            stats.currencies += usize::from(parse_measure(cell.trim()).is_some_and(is_currency));
         }
     }
 
-    const fn is_free(&self) -> bool {
-        self.name.is_none()
+    const fn is_unassigned(&self) -> bool {
+        self.field.is_none()
     }
 
-    fn is_called(&self, name: &str) -> bool {
-        self.plain == name || self.bare == name || measured(&self.plain).0 == name
+    fn has_title(&self, name: &str) -> bool {
+        self.plain_title == name
+            || self.bare_title == name
+            || split_measure_suffix(&self.plain_title).0 == name
     }
 
-    fn become_field(&mut self, field: &Field) {
-        self.name = Some(field.name.clone());
+    fn assign_field(&mut self, field: &Field) {
+        self.field = Some(field.name.clone());
         self.is_amount = field.name.as_str() == "amount";
         self.value_type = Some(field.value_type);
         self.century = field.century;
     }
 
-    pub(super) fn has_word(&self, words: &HashSet<String>) -> bool {
-        self.plain.split('_').any(|word| words.contains(word))
+    pub(super) fn title_has_word(&self, words: &HashSet<String>) -> bool {
+        self.plain_title.split('_').any(|word| words.contains(word))
     }
 
     /// Whether its title says that fees are already deducted.
     pub(super) fn is_net(&self) -> bool {
-        self.has_word(&WORDS.columns.net)
+        self.title_has_word(&WORDS.columns.net)
     }
 
     /// Whether its title marks a direction column, for example by naming both directions as
     /// `Af Bij` does.
     pub(super) fn is_direction(&self) -> bool {
         let names_direction = |direction| {
-            self.plain
+            self.plain_title
                 .split('_')
-                .any(|word| Way::of_column(word) == Some(direction))
+                .any(|word| Direction::from_column_value(word) == Some(direction))
         };
-        names_direction(Way::Out) && names_direction(Way::In)
-            || self.has_word(&WORDS.columns.direction)
+        names_direction(Direction::Out) && names_direction(Direction::In)
+            || self.title_has_word(&WORDS.columns.direction)
     }
 
     /// The day in a cell. A year of two digits needs a century.
-    pub(super) fn date(&self, cell: &str, century: Option<u8>) -> Option<Date> {
+    pub(super) fn parse_date(&self, cell: &str, century: Option<u8>) -> Option<Date> {
         let by_format = self
-            .date_format
+            .date_pattern
             .as_ref()
-            .and_then(|format| by_format(format, cell));
-        let day = by_format.or_else(|| self.days.date(without_hour(cell).0, century));
+            .and_then(|format| parse_with_pattern(format, cell));
+        let day = by_format.or_else(|| self.date_order.parse_date(strip_time(cell).0, century));
         // Only a payment's own date has a century, and is known to be recent.
         if day.is_none() && self.century.is_some() {
-            return counted_day(cell);
+            return parse_serial_date(cell);
         }
         day
     }
@@ -284,18 +287,18 @@ impl Column {
         let cells: Vec<_> = sample
             .iter()
             .filter_map(|row| row.get(index))
-            .map(|cell| without_hour(cell).0)
+            .map(|cell| strip_time(cell).0)
             .collect();
         if may_begin_with_year(cells.iter().copied()) {
             return Some(DayOrder::Ymd);
         }
 
-        let is_ambiguous = |cell: &&str| self.days.is_unclear(cell);
+        let is_ambiguous = |cell: &&str| self.date_order.is_ambiguous(cell);
         let ambiguous: Vec<_> = cells.iter().copied().filter(is_ambiguous).collect();
         let filled = cells.iter().filter(|cell| !cell.is_empty()).count();
         let first_stays_ambiguous = self
-            .seen
-            .unclear_day
+            .stats
+            .first_ambiguous_date
             .as_deref()
             .filter(is_ambiguous)
             .is_some();
@@ -304,8 +307,8 @@ impl Column {
         }
 
         // The dates of a statement lie close together, so prefer the order that gives fewer months.
-        let day_first = count_months(&ambiguous, Days::DAY_FIRST);
-        let month_first = count_months(&ambiguous, Days::MONTH_FIRST);
+        let day_first = count_months(&ambiguous, DateFormat::DAY_FIRST);
+        let month_first = count_months(&ambiguous, DateFormat::MONTH_FIRST);
         Some(match (day_first, month_first) {
             (None, Some(_)) => DayOrder::Mdy,
             (Some(day_first), Some(month_first)) if month_first + 1 < day_first => DayOrder::Mdy,
@@ -315,10 +318,10 @@ impl Column {
 }
 
 /// The number of different months among these dates, or `None` if one is invalid in this format.
-fn count_months(cells: &[&str], format: Days) -> Option<usize> {
+fn count_months(cells: &[&str], format: DateFormat) -> Option<usize> {
     let mut months = HashSet::new();
     for cell in cells {
-        let day = format.date(cell, Some(20))?;
+        let day = format.parse_date(cell, Some(20))?;
         months.insert(day.to_string()[..7].to_owned());
     }
     Some(months.len())
@@ -330,7 +333,7 @@ fn date_layout(sample: &[StringRecord], index: usize) -> String {
     let first_date = sample
         .iter()
         .filter_map(|row| row.get(index))
-        .find(|cell| is_day(without_hour(cell).0))
+        .find(|cell| is_date(strip_time(cell).0))
         .unwrap_or_default();
 
     let mut layout = String::new();
@@ -343,11 +346,11 @@ fn date_layout(sample: &[StringRecord], index: usize) -> String {
     layout
 }
 /// A field's own name, and then its aliases.
-fn names(field: &Field) -> impl Iterator<Item = &str> {
+fn names_of_field(field: &Field) -> impl Iterator<Item = &str> {
     std::iter::once(field.name.as_str()).chain(field.also.iter().map(String::as_str))
 }
 
-fn line<'s>(schema: &'s Schema, field: &str) -> Option<&'s Field> {
+fn find_field<'s>(schema: &'s Schema, field: &str) -> Option<&'s Field> {
     schema
         .fields
         .iter()
@@ -389,27 +392,29 @@ impl Columns {
 
     /// Drops trailing columns that have neither a title nor content.
     pub(super) fn drop_empty(&mut self) {
-        let used = |column: &Column| !column.plain.is_empty() || column.seen.filled > 0;
+        let used = |column: &Column| !column.plain_title.is_empty() || column.stats.filled > 0;
         self.0
             .truncate(self.iter().rposition(used).map_or(0, |last| last + 1));
     }
 
     pub(super) fn have_titles(&self) -> bool {
-        self.iter().any(|column| !column.plain.is_empty())
+        self.iter().any(|column| !column.plain_title.is_empty())
     }
 
     /// A digest of each column's type and format. It identifies a table that has no titles.
-    pub(super) fn layout(&self, separator: char, sample: &[StringRecord]) -> String {
+    pub(super) fn layout_digest(&self, separator: char, sample: &[StringRecord]) -> String {
         let forms = self
             .iter()
             .enumerate()
-            .map(|(index, column)| match &column.seen {
+            .map(|(index, column)| match &column.stats {
                 stats if stats.filled == 0 => String::new(),
-                stats if stats.are_days() => date_layout(sample, index),
-                stats if stats.are_numbers() => format!("{:?}", column.numbers.point()),
+                stats if stats.are_dates() => date_layout(sample, index),
+                stats if stats.are_numbers() => {
+                    format!("{:?}", column.number_format.decimal_separator())
+                }
                 _ => "text".to_owned(),
             });
-        Digest::of(forms.chain([separator.to_string()])).short()
+        Digest::from_parts(forms.chain([separator.to_string()])).short_hex()
     }
 
     /// Whether there is a column of days and another of numbers, apart from those that this schema
@@ -419,39 +424,39 @@ impl Columns {
             let mut known = schema
                 .iter()
                 .flat_map(|schema| &schema.fields)
-                .flat_map(names);
-            known.any(|name| column.is_called(name))
+                .flat_map(names_of_field);
+            known.any(|name| column.has_title(name))
         };
         let others = || {
             self.iter()
                 .enumerate()
                 .filter(|(_, column)| !is_explained(column))
         };
-        let mut days = others().filter(|(_, column)| column.seen.fit(Type::Date));
+        let mut days = others().filter(|(_, column)| column.stats.fits_type(Type::Date));
         days.any(|(day, _)| {
-            others().any(|(index, column)| index != day && column.seen.are_figures())
+            others().any(|(index, column)| index != day && column.stats.are_mostly_numbers())
         })
     }
 
     /// The index of the column that is assigned to this field.
-    pub(super) fn of(&self, field: &str) -> Option<usize> {
+    pub(super) fn index_of(&self, field: &str) -> Option<usize> {
         self.iter().position(|column| {
             column
-                .name
+                .field
                 .as_ref()
                 .is_some_and(|name| name.as_str() == field)
         })
     }
 
-    pub(super) fn titled(&self, title: &str) -> Option<usize> {
+    pub(super) fn index_of_title(&self, title: &str) -> Option<usize> {
         let plain = plain_title(title);
-        self.iter().position(|column| column.plain == plain)
+        self.iter().position(|column| column.plain_title == plain)
     }
 
     /// The index of the column that a map names. Fails if the table has no such column.
-    pub(super) fn mapped(&self, column: &map::Column) -> Result<usize, ImportError> {
+    pub(super) fn resolve(&self, column: &map::Column) -> Result<usize, ImportError> {
         let (found, name) = match column {
-            map::Column::Title(title) => (self.titled(title), title.clone()),
+            map::Column::Title(title) => (self.index_of_title(title), title.clone()),
             map::Column::Position(position) => (
                 position.checked_sub(1).filter(|index| *index < self.len()),
                 position.to_string(),
@@ -461,23 +466,23 @@ impl Columns {
     }
 
     /// The unassigned column that matches the earliest of these names.
-    pub(super) fn named(&self, names: &[String]) -> Option<usize> {
+    pub(super) fn find_unassigned(&self, names: &[String]) -> Option<usize> {
         let free = |name: &String| {
             self.iter()
-                .position(|column| column.is_free() && column.is_called(name))
+                .position(|column| column.is_unassigned() && column.has_title(name))
         };
         names.iter().find_map(free)
     }
 
     /// Gives columns the fields that a person named for them.
-    pub(super) fn follow(
+    pub(super) fn apply_map(
         &mut self,
         map: &TableMap,
         schema: Option<&Schema>,
     ) -> Result<(), ImportError> {
         let is_field = |name: &str| match name {
             ID_FIELD | "debit" | "credit" => false,
-            "direction" => !schema.is_some_and(is_money),
+            "direction" => !schema.is_some_and(is_payment_schema),
             _ => map.has_column(name),
         };
         for (name, column) in map
@@ -485,10 +490,10 @@ impl Columns {
             .iter()
             .filter(|(name, _)| is_field(name.as_str()))
         {
-            let index = self.mapped(column)?;
+            let index = self.resolve(column)?;
             match schema.and_then(|schema| schema.field(name)) {
-                Some(field) => self[index].become_field(field),
-                None => self[index].name = Some(name.clone()),
+                Some(field) => self[index].assign_field(field),
+                None => self[index].field = Some(name.clone()),
             }
         }
         Ok(())
@@ -496,11 +501,11 @@ impl Columns {
 
     /// Assigns the schema's fields to columns by title and content. Of two equal titles, the first
     /// wins.
-    pub(super) fn name_known(&mut self, schema: &Schema, map: &TableMap) {
+    pub(super) fn assign_by_titles(&mut self, schema: &Schema, map: &TableMap) {
         // An empty column gets a field only if no column with content matches it.
         for wants_content in [true, false] {
             for field in &schema.fields {
-                if self.of(field.name.as_str()).is_some()
+                if self.index_of(field.name.as_str()).is_some()
                     || map.column(field.name.as_str()).is_some()
                 {
                     continue;
@@ -508,44 +513,47 @@ impl Columns {
 
                 let fits = |column: &Column| {
                     if !wants_content {
-                        return column.seen.filled == 0;
+                        return column.stats.filled == 0;
                     }
                     // Some banks put the counterparty's account under this title, and its name
                     // under another.
                     let is_account =
-                        field.name.as_str() == "counterparty" && column.seen.are_accounts();
-                    !is_account && column.seen.fit(field.value_type)
+                        field.name.as_str() == "counterparty" && column.stats.are_accounts();
+                    !is_account && column.stats.fits_type(field.value_type)
                 };
 
                 let find_column = |name: &str| {
                     self.iter().position(|column| {
-                        column.is_free() && column.is_called(name) && fits(column)
+                        column.is_unassigned() && column.has_title(name) && fits(column)
                     })
                 };
-                if let Some(index) = names(field).find_map(find_column) {
-                    self[index].become_field(field);
+                if let Some(index) = names_of_field(field).find_map(find_column) {
+                    self[index].assign_field(field);
                 }
             }
         }
     }
 
     /// Whether a column is assigned to one of the fields that date a record.
-    pub(super) fn have_days(&self) -> bool {
-        DAYS.iter().any(|field| self.of(field).is_some())
+    pub(super) fn have_date_field(&self) -> bool {
+        DATE_FIELDS
+            .iter()
+            .any(|field| self.index_of(field).is_some())
     }
 
     /// Assigns the field if exactly one unassigned column qualifies. Returns whether it did.
-    pub(super) fn infer(
+    pub(super) fn assign_if_unique(
         &mut self,
         schema: &Schema,
         field: &str,
-        qualifies: impl Fn(&Seen) -> bool,
+        qualifies: impl Fn(&CellStats) -> bool,
     ) -> bool {
-        let Some(field) = line(schema, field) else {
+        let Some(field) = find_field(schema, field) else {
             return false;
         };
 
-        let is_candidate = |column: &&mut Column| column.is_free() && qualifies(&column.seen);
+        let is_candidate =
+            |column: &&mut Column| column.is_unassigned() && qualifies(&column.stats);
         let mut found = self.iter_mut().filter(is_candidate);
         let Some(column) = found.next() else {
             return false;
@@ -554,34 +562,36 @@ impl Columns {
             return false;
         }
 
-        column.become_field(field);
+        column.assign_field(field);
         true
     }
 
     /// Makes a column this field, unless one of the two is taken.
     pub(super) fn assign(&mut self, index: usize, schema: &Schema, field: &str) {
-        if let Some(definition) = line(schema, field)
-            && self.of(field).is_none()
-            && self[index].is_free()
+        if let Some(definition) = find_field(schema, field)
+            && self.index_of(field).is_none()
+            && self[index].is_unassigned()
         {
-            self[index].become_field(definition);
+            self[index].assign_field(definition);
         }
     }
 
     /// The unassigned column with a title of this field, whatever its cells are.
-    pub(super) fn titled_as(&self, schema: &Schema, field: &str) -> Option<usize> {
-        let titles: Vec<_> = names(line(schema, field)?).map(str::to_owned).collect();
-        self.named(&titles)
+    pub(super) fn find_by_field_title(&self, schema: &Schema, field: &str) -> Option<usize> {
+        let titles: Vec<_> = names_of_field(find_field(schema, field)?)
+            .map(str::to_owned)
+            .collect();
+        self.find_unassigned(&titles)
     }
 
     /// Names the remaining columns after their titles. A second column for a field gets that
     /// field's type.
-    pub(super) fn name_rest(&mut self, schema: Option<&Schema>, map: &TableMap) {
+    pub(super) fn assign_remaining(&mut self, schema: Option<&Schema>, map: &TableMap) {
         let mut taken: HashSet<String> = self
             .iter()
-            .filter_map(|column| Some(column.name.as_ref()?.as_str().to_owned()))
+            .filter_map(|column| Some(column.field.as_ref()?.as_str().to_owned()))
             .collect();
-        if schema.is_some_and(is_money) {
+        if schema.is_some_and(is_payment_schema) {
             // The name is reserved, because the amount may be computed from two columns.
             taken.insert("amount".to_owned());
             let absent = schema
@@ -595,38 +605,39 @@ impl Columns {
             );
         }
 
-        for column in self.iter_mut().filter(|column| column.is_free()) {
-            let base = match column.plain.as_str() {
+        for column in self.iter_mut().filter(|column| column.is_unassigned()) {
+            let base = match column.plain_title.as_str() {
                 "" => UNNAMED,
                 ID_FIELD => SOURCE_ID,
                 plain => plain,
             };
             let text = (1..)
-                .map(|number| numbered(base, number))
+                .map(|number| numbered_name(base, number))
                 .find(|text| taken.insert(text.clone()));
             let text = text.expect("numbers do not end");
             let fits = |field: &&Field| {
-                names(field).any(|name| column.is_called(name)) && column.seen.fit(field.value_type)
+                names_of_field(field).any(|name| column.has_title(name))
+                    && column.stats.fits_type(field.value_type)
             };
             let known_field = schema.and_then(|schema| schema.fields.iter().find(fits));
 
             let mut amount_titles = WORDS.columns.debit.iter().chain(&WORDS.columns.credit);
             let holds_amounts = schema.is_some()
-                && amount_titles.any(|name| column.is_called(name))
-                && column.seen.fit(Type::Decimal);
+                && amount_titles.any(|name| column.has_title(name))
+                && column.stats.fits_type(Type::Decimal);
             column.value_type = match known_field {
                 Some(field) => Some(field.value_type),
                 None if holds_amounts => Some(Type::Decimal),
                 None => None,
             };
             column.century = known_field.and_then(|field| field.century);
-            column.name = Some(FieldName::parse(&text).expect("plain names are field names"));
+            column.field = Some(FieldName::parse(&text).expect("plain names are field names"));
         }
     }
 
     /// Decides each column's date and number format from the map, its own cells and the other
     /// columns. What stays ambiguous is guessed, written into the map and noted as unsure.
-    pub(super) fn agree(
+    pub(super) fn decide_formats(
         &mut self,
         map: &mut TableMap,
         sample: &[StringRecord],
@@ -636,14 +647,16 @@ impl Columns {
             self.iter()
                 .filter(move |column| column.value_type == Some(value_type))
         };
-        let all_days =
-            of_type(Type::Date).fold(Days::default(), |all, column| all.and(column.days));
-        let all_numbers =
-            of_type(Type::Decimal).fold(Numbers::default(), |all, column| all.and(column.numbers));
+        let all_days = of_type(Type::Date).fold(DateFormat::default(), |all, column| {
+            all.merge(column.date_order)
+        });
+        let all_numbers = of_type(Type::Decimal).fold(NumberFormat::default(), |all, column| {
+            all.merge(column.number_format)
+        });
 
         for (index, column) in self.iter_mut().enumerate() {
-            column.days = column.days.or(all_days);
-            column.numbers = column.numbers.or(all_numbers);
+            column.date_order = column.date_order.or(all_days);
+            column.number_format = column.number_format.or(all_numbers);
             if column.value_type == Some(Type::Date)
                 && map.days.is_none()
                 && map.date_format.is_none()
@@ -655,10 +668,10 @@ impl Columns {
             }
 
             let unclear = column
-                .seen
-                .unclear_number
+                .stats
+                .first_ambiguous_number
                 .as_ref()
-                .filter(|cell| column.numbers.is_unclear(cell));
+                .filter(|cell| column.number_format.is_ambiguous(cell));
             if let Some(cell) = unclear
                 && column.is_amount
                 && map.decimal.is_none()
@@ -674,32 +687,32 @@ impl Columns {
         }
 
         for column in &mut self.0 {
-            column.days = column.days.or_said(map.day_order());
-            column.numbers = map.point().unwrap_or(column.numbers);
-            column.date_format.clone_from(&map.date_format);
+            column.date_order = column.date_order.or_answer(map.day_order());
+            column.number_format = map.number_format().unwrap_or(column.number_format);
+            column.date_pattern.clone_from(&map.date_format);
         }
     }
 
     /// The column of unique row identifiers, if there is one.
-    pub(super) fn identifier(&self) -> Option<usize> {
+    pub(super) fn find_identifier(&self) -> Option<usize> {
         let find_unique = |name: &String| {
             self.iter().position(|column| {
-                let distinct = column.seen.distinct.as_ref().map_or(0, HashSet::len);
-                column.plain == *name && distinct > 0 && distinct == column.seen.filled
+                let distinct = column.stats.distinct.as_ref().map_or(0, HashSet::len);
+                column.plain_title == *name && distinct > 0 && distinct == column.stats.filled
             })
         };
         WORDS.columns.identifier.iter().find_map(find_unique)
     }
 
     /// The column with the most text, apart from dates and numbers.
-    pub(super) fn longest_text(&self) -> Option<usize> {
+    pub(super) fn find_longest_text(&self) -> Option<usize> {
         let texts = self
             .iter()
             .enumerate()
-            .filter(|(_, column)| !column.seen.are_days() && !column.seen.are_numbers());
+            .filter(|(_, column)| !column.stats.are_dates() && !column.stats.are_numbers());
         texts
-            .max_by_key(|(_, column)| column.seen.letters)
+            .max_by_key(|(_, column)| column.stats.total_bytes)
             .map(|(index, _)| index)
-            .filter(|index| self[*index].seen.letters > 0)
+            .filter(|index| self[*index].stats.total_bytes > 0)
     }
 }

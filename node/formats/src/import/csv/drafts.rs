@@ -10,30 +10,30 @@ use allod_protocol::model::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::money::{Paid, is_zero};
+use super::money::{RawAmount, is_zero};
 use crate::import::{
     cell_parsing::Amount,
     digest::Digest,
-    records::{Blocks, Words},
-    words::Way,
+    records::{Blocks, Dictionary},
+    vocabulary::Direction,
 };
 
-const SOUND: &str = "a draft was encoded here";
+const ENCODED_HERE: &str = "a draft was encoded here";
 
 /// A row without its fields.
 #[derive(Serialize, Deserialize)]
 pub(super) struct RowDraft<'d> {
     pub(super) line: u64,
-    pub(super) paid: Option<Paid>,
+    pub(super) raw_amount: Option<RawAmount>,
     /// A payment's signed amount, once the table's sign convention is known.
     pub(super) amount: Option<Decimal>,
     pub(super) balance: Option<Decimal>,
     pub(super) day: Option<&'d str>,
     pub(super) account: &'d str,
     /// The text that identifies the row together with its date, account and amount.
-    pub(super) told_by: Option<&'d str>,
+    pub(super) identifying_text: Option<&'d str>,
     /// The title of the identifier column, and this row's value in it.
-    pub(super) given: Option<(&'d str, &'d str)>,
+    pub(super) source_id: Option<(&'d str, &'d str)>,
     pub(super) about: Option<&'d str>,
     pub(super) content: Digest,
 }
@@ -42,11 +42,11 @@ pub(super) struct RowDraft<'d> {
 #[derive(Default)]
 pub(super) struct RowDrafts {
     /// What is decided about the amounts so far. It applies to each row as it is read.
-    pub(super) reading: Reading,
+    pub(super) rules: AmountRules,
     /// Whether any row has a balance, and whether any has a fee.
     pub(super) have_balances: bool,
     pub(super) have_fees: bool,
-    words: Words,
+    words: Dictionary,
     rows: Blocks,
     scratch: Vec<u8>,
 }
@@ -61,14 +61,14 @@ impl RowDrafts {
             self.have_balances = true;
         }
 
-        self.have_fees |= draft.paid.is_some_and(|paid| paid.fee.is_some());
+        self.have_fees |= draft.raw_amount.is_some_and(|paid| paid.fee.is_some());
         self.scratch.clear();
         bincode::serde::encode_into_std_write(
             &draft,
             &mut self.scratch,
             bincode::config::standard(),
         )
-        .expect(SOUND);
+        .expect(ENCODED_HERE);
         self.words.put_fields(&mut self.scratch, fields);
         self.rows.push(&self.scratch);
     }
@@ -87,13 +87,13 @@ impl RowDrafts {
     }
 
     pub(super) fn get(&self, index: usize) -> RowDraft<'_> {
-        self.split(index).0
+        self.decode(index).0
     }
 
     pub(super) fn with_fields(&self, index: usize) -> (RowDraft<'_>, Vec<(FieldName, Value)>) {
-        let (draft, mut rest) = self.split(index);
-        let mut fields = self.words.take_fields(&mut rest, Some).expect(SOUND);
-        self.reading.complete(&draft, &mut fields);
+        let (draft, mut rest) = self.decode(index);
+        let mut fields = self.words.take_fields(&mut rest, Some).expect(ENCODED_HERE);
+        self.rules.complete_fields(&draft, &mut fields);
         (draft, fields)
     }
 
@@ -102,12 +102,12 @@ impl RowDrafts {
     }
 
     /// Decodes a row, and returns it with the encoded fields that follow it.
-    fn split(&self, index: usize) -> (RowDraft<'_>, &[u8]) {
+    fn decode(&self, index: usize) -> (RowDraft<'_>, &[u8]) {
         let bytes = self.rows.get(index);
         let (mut draft, length) =
             bincode::serde::borrow_decode_from_slice(bytes, bincode::config::standard())
-                .expect(SOUND);
-        self.reading.apply(&mut draft);
+                .expect(ENCODED_HERE);
+        self.rules.apply(&mut draft);
         (draft, &bytes[length..])
     }
 }
@@ -116,44 +116,44 @@ impl RowDrafts {
 ///
 /// Money out has a usual sign, and so has money in. An amount with the other sign is a reversal.
 #[derive(Clone, Copy, Default)]
-pub(super) struct Signs {
+pub(super) struct SignConvention {
     pub(super) out_has_minus: bool,
     pub(super) in_has_minus: bool,
     /// Whether an amount with neither a direction nor a minus is money out.
-    pub(super) is_turned: bool,
+    pub(super) plus_is_out: bool,
 }
 
-impl Signs {
+impl SignConvention {
     /// Whether an amount has the sign that is unusual for its direction.
     pub(super) fn is_reversal(self, amount: Amount) -> bool {
-        let usually_has_minus = match amount.way {
-            Some(Way::Out) => self.out_has_minus,
-            Some(Way::In) => self.in_has_minus,
+        let usually_has_minus = match amount.direction {
+            Some(Direction::Out) => self.out_has_minus,
+            Some(Direction::In) => self.in_has_minus,
             None => return false,
         };
-        !is_zero(amount.size) && usually_has_minus != amount.is_negative
+        !is_zero(amount.magnitude) && usually_has_minus != amount.is_negative
     }
 
     /// The amount as it is stored, which is negative for money out.
     pub(super) fn signed(self, amount: Amount) -> Decimal {
-        let is_out = match amount.way {
-            Some(direction) => (direction == Way::Out) != self.is_reversal(amount),
-            None => amount.is_negative != self.is_turned,
+        let is_out = match amount.direction {
+            Some(direction) => (direction == Direction::Out) != self.is_reversal(amount),
+            None => amount.is_negative != self.plus_is_out,
         };
         if is_out {
-            amount.size.negated()
+            amount.magnitude.negated()
         } else {
-            amount.size
+            amount.magnitude
         }
     }
 }
 
 /// What is decided about a table's amounts.
 #[derive(Default)]
-pub(super) struct Reading {
-    pub(super) signs: Option<Signs>,
+pub(super) struct AmountRules {
+    pub(super) signs: Option<SignConvention>,
     /// Whether a word in each row gives its direction.
-    pub(super) has_words: bool,
+    pub(super) has_direction_words: bool,
     /// The field that names the payer, if payer and payee have a column each.
     pub(super) payer: Option<FieldName>,
     /// Whether a fee usually has a minus. It is `None` unless fees were charged on top of the
@@ -162,34 +162,34 @@ pub(super) struct Reading {
     pub(super) is_in_cents: bool,
 }
 
-impl Reading {
+impl AmountRules {
     /// Gives a row its amount.
     fn apply(&self, draft: &mut RowDraft<'_>) {
-        if let (Some(signs), Some(paid)) = (self.signs, &mut draft.paid) {
+        if let (Some(signs), Some(paid)) = (self.signs, &mut draft.raw_amount) {
             let amount = signs.signed(paid.amount);
-            if self.has_words && !paid.is_by_type {
+            if self.has_direction_words && !paid.is_by_type {
                 paid.is_marked_out = amount.is_negative();
             }
             draft.amount = match (paid.fee, self.fees_have_minus) {
                 (Some(fee), Some(has_minus)) => {
-                    amount.plus(if has_minus { fee } else { fee.negated() })
+                    amount.checked_add(if has_minus { fee } else { fee.negated() })
                 }
                 _ => Some(amount),
             };
         }
         if self.is_in_cents {
-            draft.amount = draft.amount.map(hundredth);
-            draft.balance = draft.balance.map(hundredth);
+            draft.amount = draft.amount.map(cents_to_units);
+            draft.balance = draft.balance.map(cents_to_units);
         }
     }
 
     /// Brings the fields of a row into line with its amount, and adds that to them.
-    fn complete(&self, draft: &RowDraft<'_>, fields: &mut Vec<(FieldName, Value)>) {
+    fn complete_fields(&self, draft: &RowDraft<'_>, fields: &mut Vec<(FieldName, Value)>) {
         let Some(signs) = self.signs else { return };
         // The payer is the counterparty of money in.
         let is_in = || {
             draft
-                .paid
+                .raw_amount
                 .is_some_and(|paid| !signs.signed(paid.amount).is_negative())
         };
         if let Some(payer) = self.payer.as_ref()
@@ -214,7 +214,7 @@ impl Reading {
                 if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) =
                     (name.as_str(), value)
                 {
-                    *number = hundredth(*number);
+                    *number = cents_to_units(*number);
                 }
             }
         }
@@ -226,7 +226,7 @@ impl Reading {
 }
 
 /// Divides a whole number by 100. A number with a fraction stays as it is.
-fn hundredth(number: Decimal) -> Decimal {
+fn cents_to_units(number: Decimal) -> Decimal {
     number
         .to_string()
         .parse()

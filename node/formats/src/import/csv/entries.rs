@@ -10,16 +10,16 @@ use allod_protocol::model::{
 
 use super::{
     drafts::{RowDraft, RowDrafts},
-    identity::{letters, take_settled},
-    table::{PAYMENT_TEXTS, READING_TOLD_BY},
+    identity::{collect_records, fold_text},
+    table::{PAYMENT_TEXT_FIELDS, READING_KEY_FIELDS},
 };
 use crate::import::{
-    Collected, Encoded, Format, ImportError, Notes, Position, Reason,
-    budget::label,
-    drafts::content_of,
+    Collector, EncodedImport, Format, ImportError, Notes, Position, Reason,
+    budget::truncate_label,
+    drafts::content_digest,
+    field_text,
     limits::{PROPERTIES_PER_CARD_MAX, RECORDS_MAX},
-    names::{SOURCE_ID, numbered},
-    text_of,
+    names::{SOURCE_ID, numbered_name},
 };
 
 /// The fields that a file may state once for all its rows.
@@ -38,45 +38,53 @@ pub(in crate::import) struct Entry {
     line: u64,
     fields: Vec<(FieldName, Value)>,
     /// The type and value of the identifier that the source gave this row.
-    pub(in crate::import) given: Option<(String, String)>,
+    pub(in crate::import) source_id: Option<(String, String)>,
     /// The text that identifies the row, in place of its fields' texts.
-    pub(in crate::import) told_by: Option<String>,
+    pub(in crate::import) identifying_text: Option<String>,
 }
 
 impl Entry {
-    pub(in crate::import) fn on(line: u64) -> Self {
+    pub(in crate::import) fn at_line(line: u64) -> Self {
         Self {
             line,
             ..Self::default()
         }
     }
 
-    pub(in crate::import) fn text(&mut self, name: &str, text: &str) -> &mut Self {
+    pub(in crate::import) fn add_text(&mut self, name: &str, text: &str) -> &mut Self {
         let text = text.trim();
         if text.is_empty() {
             return self;
         }
 
         let value = if LABELS.contains(&name) {
-            Value::text(label(text))
+            Value::text(truncate_label(text))
         } else {
             Value::text(text)
         };
         self.add(name, Some(value))
     }
 
-    pub(in crate::import) fn number(&mut self, name: &str, number: Option<Decimal>) -> &mut Self {
+    pub(in crate::import) fn add_number(
+        &mut self,
+        name: &str,
+        number: Option<Decimal>,
+    ) -> &mut Self {
         self.add(
             name,
             number.map(|number| Value::Scalar(Scalar::Decimal(number))),
         )
     }
 
-    pub(in crate::import) fn day(&mut self, name: &str, day: Option<Date>) -> &mut Self {
+    pub(in crate::import) fn add_date(&mut self, name: &str, day: Option<Date>) -> &mut Self {
         self.add(name, day.map(|day| Value::Scalar(Scalar::Date(day))))
     }
 
-    pub(in crate::import) fn moment(&mut self, name: &str, moment: Option<Moment>) -> &mut Self {
+    pub(in crate::import) fn add_moment(
+        &mut self,
+        name: &str,
+        moment: Option<Moment>,
+    ) -> &mut Self {
         self.add(
             name,
             moment.map(|moment| Value::Scalar(Scalar::Instant(moment))),
@@ -92,7 +100,7 @@ impl Entry {
             return self;
         }
 
-        let name = self.free_name(if name == ID_FIELD { SOURCE_ID } else { name });
+        let name = self.next_field_name(if name == ID_FIELD { SOURCE_ID } else { name });
         self.fields.push((
             FieldName::parse(&name).expect("plain names are field names"),
             value,
@@ -101,13 +109,13 @@ impl Entry {
     }
 
     /// The field that the next value of this name gets.
-    pub(in crate::import) fn free_name(&self, name: &str) -> String {
+    pub(in crate::import) fn next_field_name(&self, name: &str) -> String {
         let number = |(field, _): &(FieldName, Value)| match field.as_str().strip_prefix(name)? {
             "" => Some(1),
             rest => rest.strip_prefix('_')?.parse::<u32>().ok(),
         };
         let highest = self.fields.iter().filter_map(number).max();
-        numbered(name, highest.map_or(1, |highest| highest as usize + 1))
+        numbered_name(name, highest.map_or(1, |highest| highest as usize + 1))
     }
 
     pub(in crate::import) const fn line(&self) -> u64 {
@@ -116,22 +124,22 @@ impl Entry {
 
     /// The value of a field as text; empty if there is none.
     pub(in crate::import) fn get(&self, name: &str) -> String {
-        text_of(&self.fields, name).unwrap_or_default()
+        field_text(&self.fields, name).unwrap_or_default()
     }
 }
 
 /// The rows of one file, which become records when it is finished.
 pub(in crate::import) struct Entries {
     kind: Kind,
-    told_by: &'static [&'static str],
+    identifying_fields: &'static [&'static str],
     drafts: RowDrafts,
-    collected: Collected,
+    collected: Collector,
 }
 
 impl Entries {
     /// Starts collecting rows of a kind. They are identified by their day and the fields in
     /// `identifying_fields`.
-    pub(in crate::import) fn of(
+    pub(in crate::import) fn new(
         file: &[u8],
         kind: &str,
         identifying_fields: &'static [&'static str],
@@ -139,18 +147,18 @@ impl Entries {
         let kind = Kind::parse(kind).expect("readers name built-in kinds");
         Self {
             kind,
-            told_by: identifying_fields,
+            identifying_fields,
             drafts: RowDrafts::default(),
-            collected: Collected::of(file),
+            collected: Collector::for_file(file),
         }
     }
 
-    pub(in crate::import) fn of_payments(file: &[u8]) -> Self {
-        Self::of(file, "transaction", &PAYMENT_TEXTS)
+    pub(in crate::import) fn for_payments(file: &[u8]) -> Self {
+        Self::new(file, "transaction", &PAYMENT_TEXT_FIELDS)
     }
 
-    pub(in crate::import) fn of_readings(file: &[u8]) -> Self {
-        Self::of(file, "consumption", &READING_TOLD_BY)
+    pub(in crate::import) fn for_readings(file: &[u8]) -> Self {
+        Self::new(file, "consumption", &READING_KEY_FIELDS)
     }
 
     pub(in crate::import) fn skip(&mut self, line: u64, reason: Reason) {
@@ -180,46 +188,52 @@ impl Entries {
         }
 
         let texts = self
-            .told_by
+            .identifying_fields
             .iter()
-            .map(|field| letters(&entry.get(field)))
+            .map(|field| fold_text(&entry.get(field)))
             .filter(|text| !text.is_empty());
         let identifying_text = texts
             .take(if is_payment { 1 } else { usize::MAX })
             .collect::<Vec<_>>()
             .join("|");
-        let identifying_text = entry.told_by.as_deref().map_or(identifying_text, letters);
-        let account = letters(&entry.get("account"));
+        let identifying_text = entry
+            .identifying_text
+            .as_deref()
+            .map_or(identifying_text, fold_text);
+        let account = fold_text(&entry.get("account"));
         let position = Position::Line(entry.line);
         let check_value = |(name, value): (FieldName, Value)| {
             self.collected
-                .checked(value, &position, name.as_str())
+                .check_value(value, &position, name.as_str())
                 .map(|value| (name, value))
         };
         let fields: Vec<_> = entry.fields.into_iter().filter_map(check_value).collect();
 
         let draft = RowDraft {
             line: entry.line,
-            paid: None,
+            raw_amount: None,
             amount: if is_payment { amount } else { None },
             balance: None,
             day: day.as_deref(),
             account: &account,
-            told_by: Some(&identifying_text),
-            given: entry
-                .given
+            identifying_text: Some(&identifying_text),
+            source_id: entry
+                .source_id
                 .as_ref()
                 .map(|(title, value)| (title.as_str(), value.as_str())),
             about: None,
-            content: content_of(&fields),
+            content: content_digest(&fields),
         };
         self.drafts.push(draft, &fields);
         Ok(())
     }
 
     /// Assigns the ids, and returns the records.
-    pub(in crate::import) fn finish(mut self, format: Format) -> Result<Encoded, ImportError> {
-        take_settled(&self.kind, self.drafts, &mut self.collected)?;
+    pub(in crate::import) fn finish(
+        mut self,
+        format: Format,
+    ) -> Result<EncodedImport, ImportError> {
+        collect_records(&self.kind, self.drafts, &mut self.collected)?;
         Ok(self.collected.finish(format, Notes::default()))
     }
 }

@@ -6,24 +6,24 @@ use allod_protocol::model::{path::Kind, schema::Schema, value::Type};
 use csv::StringRecord;
 
 use super::{
-    super::{
-        Hints, ImportError,
-        cell_parsing::{Days, Numbers, counted_day, is_day, without_hour},
-        limits::HEADER_SEARCH_LINES,
-        words::{WORDS, measured, titled_measure},
-    },
-    columns::is_money,
+    columns::is_payment_schema,
     map::{TableMap, plain_title},
-    memory::shape,
+    memory::titles_digest,
     meter,
-    rows::{Rows, SEPARATORS, filled},
+    rows::{Rows, SEPARATORS, filled_width},
+};
+use crate::import::{
+    Hints, ImportError,
+    cell_parsing::{DateFormat, NumberFormat, is_date, parse_serial_date, strip_time},
+    limits::HEADER_SEARCH_LINES,
+    vocabulary::{WORDS, split_measure_suffix, split_title_measure},
 };
 
 /// How a table is laid out.
-pub(super) struct Head {
+pub(super) struct Layout {
     pub(super) separator: char,
     /// The index of the header row, or `None` if the table starts with values.
-    pub(super) at: Option<usize>,
+    pub(super) header_index: Option<usize>,
     /// The user's map for tables of this shape.
     pub(super) map: Option<TableMap>,
 }
@@ -31,18 +31,18 @@ pub(super) struct Head {
 /// A row that may name the columns.
 struct Candidate {
     separator: char,
-    at: usize,
-    plain: Vec<String>,
+    row_index: usize,
+    plain_titles: Vec<String>,
     /// The titles without their currencies.
-    bare: Vec<String>,
+    bare_titles: Vec<String>,
 }
 
 /// The meaning of each known column title.
-pub(super) struct Known(HashMap<&'static str, Stands>);
+pub(super) struct KnownTitles(HashMap<&'static str, TitleRole>);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Stands {
-    Day,
+enum TitleRole {
+    Date,
     Amount,
     Other,
 }
@@ -54,35 +54,35 @@ struct Score {
     known_titles: usize,
 }
 
-impl Known {
-    pub(super) fn of(kind: Option<&Kind>) -> Self {
+impl KnownTitles {
+    pub(super) fn for_kind(kind: Option<&Kind>) -> Self {
         let mut known = HashMap::new();
-        let Some(schema) = kind.and_then(Schema::of) else {
+        let Some(schema) = kind.and_then(Schema::for_kind) else {
             return Self(known);
         };
 
-        if is_money(schema) {
+        if is_payment_schema(schema) {
             let columns = &WORDS.columns;
             known.extend(
                 columns
                     .identifier
                     .iter()
-                    .map(|name| (name.as_str(), Stands::Other)),
+                    .map(|name| (name.as_str(), TitleRole::Other)),
             );
             known.extend(
                 columns
                     .debit
                     .iter()
                     .chain(&columns.credit)
-                    .map(|name| (name.as_str(), Stands::Amount)),
+                    .map(|name| (name.as_str(), TitleRole::Amount)),
             );
         }
 
         for field in &schema.fields {
             let role = match field.value_type {
-                Type::Date | Type::Instant => Stands::Day,
-                _ if field.name.as_str() == "amount" => Stands::Amount,
-                _ => Stands::Other,
+                Type::Date | Type::Instant => TitleRole::Date,
+                _ if field.name.as_str() == "amount" => TitleRole::Amount,
+                _ => TitleRole::Other,
             };
             known.extend(field.also.iter().map(|name| (name.as_str(), role)));
             known.insert(field.name.as_str(), role);
@@ -94,12 +94,13 @@ impl Known {
         let role_of = |title: &String| {
             self.0
                 .get(title.as_str())
-                .or_else(|| self.0.get(measured(title).0))
+                .or_else(|| self.0.get(split_measure_suffix(title).0))
                 .copied()
         };
         let roles: Vec<_> = titles.iter().filter_map(role_of).collect();
         Score {
-            has_date_and_amount: roles.contains(&Stands::Day) && roles.contains(&Stands::Amount),
+            has_date_and_amount: roles.contains(&TitleRole::Date)
+                && roles.contains(&TitleRole::Amount),
             known_titles: roles.len(),
         }
     }
@@ -120,20 +121,20 @@ impl Known {
 fn bare_titles(cells: &StringRecord) -> Vec<String> {
     cells
         .iter()
-        .map(|title| titled_measure(title, &plain_title(title)).0)
+        .map(|title| split_title_measure(title, &plain_title(title)).0)
         .collect()
 }
 
 /// Infers the kind from the column titles. Payments and readings have a date and an amount, and
 /// contacts have a name and an address.
-pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
+pub(super) fn detect_kind(text: &str, separators: &[char]) -> Option<Kind> {
     let candidates: Vec<_> = separators
         .iter()
-        .flat_map(|separator| candidates(text, *separator))
+        .flat_map(|separator| header_candidates(text, *separator))
         .collect();
     if separators
         .iter()
-        .any(|separator| is_meter(text, *separator))
+        .any(|separator| is_meter_table(text, *separator))
     {
         return Kind::parse("consumption").ok();
     }
@@ -148,9 +149,9 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
 /// Scores the best header for the kind with this name, if it has the titles that the kind needs.
 fn score_kind(name: &str, candidates: &[Candidate]) -> Option<(Score, Kind)> {
     let kind = Kind::parse(name).ok()?;
-    let known = Known::of(Some(&kind));
-    let schema = Schema::of(&kind)?;
-    let titles = &by_names(candidates, &known)?.bare;
+    let known = KnownTitles::for_kind(Some(&kind));
+    let schema = Schema::for_kind(&kind)?;
+    let titles = &find_by_known_titles(candidates, &known)?.bare_titles;
     let has_any = |names: &[&str]| {
         let mut fields = schema
             .fields
@@ -176,12 +177,13 @@ fn score_kind(name: &str, candidates: &[Candidate]) -> Option<(Score, Kind)> {
 }
 
 /// Whether a table has dated rows, and a meter's titles or a unit of energy as a cell of its own.
-fn is_meter(text: &str, separator: char) -> bool {
+fn is_meter_table(text: &str, separator: char) -> bool {
     let rows = Rows::new(text, separator)
         .take(HEADER_SEARCH_LINES)
         .map(|row| row.cells);
-    let is_dated =
-        |cell: &str| is_day(without_hour(cell).0) || counted_day(cell).is_some() && cell.len() > 9;
+    let is_dated = |cell: &str| {
+        is_date(strip_time(cell).0) || parse_serial_date(cell).is_some() && cell.len() > 9
+    };
     let (dated, others): (Vec<_>, Vec<_>) = rows.partition(|row| row.iter().any(is_dated));
     let units = dated
         .iter()
@@ -189,7 +191,7 @@ fn is_meter(text: &str, separator: char) -> bool {
         .count();
     let mut titles = others
         .iter()
-        .filter(|row| filled(row) > 1 && !row.iter().any(is_value));
+        .filter(|row| filled_width(row) > 1 && !row.iter().any(is_value));
     !dated.is_empty() && (titles.any(meter::are_meter_titles) || units * 3 > dated.len())
 }
 
@@ -198,32 +200,32 @@ fn is_meter(text: &str, separator: char) -> bool {
 ///
 /// # Errors
 /// [`ImportError::NoColumn`] if no row has all the titles that the user's map names.
-pub(super) fn find(
+pub(super) fn find_layout(
     text: &str,
     first_line: u64,
     separators: &[char],
     kind: Option<&Kind>,
     hints: &Hints<'_>,
-) -> Result<Head, ImportError> {
+) -> Result<Layout, ImportError> {
     let candidates: Vec<_> = separators
         .iter()
-        .flat_map(|separator| candidates(text, *separator))
+        .flat_map(|separator| header_candidates(text, *separator))
         .collect();
-    let known = Known::of(kind);
-    let layout_at = |found: &Candidate, map| Head {
+    let known = KnownTitles::for_kind(kind);
+    let layout_at = |found: &Candidate, map| Layout {
         separator: found.separator,
-        at: Some(found.at),
+        header_index: Some(found.row_index),
         map,
     };
 
     if let Some(line) = hints.map.and_then(|map| map.header) {
-        let separator = separator(text, separators);
+        let separator = detect_separator(text, separators);
         let at = Rows::new(text, separator)
             .starting_on(first_line)
             .position(|row| row.line >= line);
-        return Ok(Head {
+        return Ok(Layout {
             separator,
-            at: if line > 0 { at } else { None },
+            header_index: if line > 0 { at } else { None },
             map: hints.map.cloned(),
         });
     }
@@ -233,7 +235,7 @@ pub(super) fn find(
     {
         let missing_title = |candidate: &Candidate| {
             map.titles()
-                .find(|title| !candidate.plain.contains(&plain_title(title)))
+                .find(|title| !candidate.plain_titles.contains(&plain_title(title)))
         };
         if let Some(found) = candidates
             .iter()
@@ -242,7 +244,7 @@ pub(super) fn find(
             return Ok(layout_at(found, Some(map.clone())));
         }
 
-        let nearest = by_names(&candidates, &known).or(candidates.first());
+        let nearest = find_by_known_titles(&candidates, &known).or(candidates.first());
         let column = nearest
             .and_then(missing_title)
             .unwrap_or(first_title)
@@ -255,9 +257,12 @@ pub(super) fn find(
         .maps
         .filter(|maps| hints.map.is_none() && !maps.is_empty())
         .and_then(|maps| {
-            candidates
-                .iter()
-                .find_map(|candidate| Some((candidate, maps.of(&shape(&candidate.plain))?)))
+            candidates.iter().find_map(|candidate| {
+                Some((
+                    candidate,
+                    maps.get(&titles_digest(&candidate.plain_titles))?,
+                ))
+            })
         });
 
     let is_for_kind = |map: &TableMap| {
@@ -267,19 +272,20 @@ pub(super) fn find(
         return Ok(layout_at(found, Some(map.clone())));
     }
 
-    let best_titled = by_names(&candidates, &known);
-    let may_be_money = kind.is_none_or(|kind| Schema::of(kind).is_some_and(is_money));
+    let best_titled = find_by_known_titles(&candidates, &known);
+    let may_be_money =
+        kind.is_none_or(|kind| Schema::for_kind(kind).is_some_and(is_payment_schema));
     let holds_readings = kind.is_some_and(|kind| kind.as_str() == "consumption");
     let has_date_and_amount =
-        best_titled.is_some_and(|found| known.score(&found.bare).has_date_and_amount);
+        best_titled.is_some_and(|found| known.score(&found.bare_titles).has_date_and_amount);
     if (may_be_money || holds_readings) && !has_date_and_amount {
-        let rows = separators
-            .iter()
-            .filter_map(|separator| Some((above_payments(text, *separator)?, *separator)));
+        let rows = separators.iter().filter_map(|separator| {
+            Some((find_header_above_payments(text, *separator)?, *separator))
+        });
         if let Some(((_, at), separator)) = rows.rev().max_by_key(|((count, _), _)| *count) {
-            return Ok(Head {
+            return Ok(Layout {
                 separator,
-                at,
+                header_index: at,
                 map: map(),
             });
         }
@@ -289,46 +295,46 @@ pub(super) fn find(
         return Ok(layout_at(found, map()));
     }
 
-    let separator = separator(text, separators);
-    let at = by_width(text, separator).filter(|at| {
+    let separator = detect_separator(text, separators);
+    let at = find_by_width(text, separator).filter(|at| {
         Rows::new(text, separator)
             .nth(*at)
             .is_some_and(|row| !row.cells.iter().any(is_value))
     });
-    Ok(Head {
+    Ok(Layout {
         separator,
-        at,
+        header_index: at,
         map: map(),
     })
 }
 
 /// The leading rows that have several cells, none of which is a value.
-fn candidates(text: &str, separator: char) -> impl Iterator<Item = Candidate> {
+fn header_candidates(text: &str, separator: char) -> impl Iterator<Item = Candidate> {
     Rows::new(text, separator)
         .take(HEADER_SEARCH_LINES)
         .enumerate()
-        .filter(|(_, row)| filled(&row.cells) > 1 && !row.cells.iter().any(is_value))
+        .filter(|(_, row)| filled_width(&row.cells) > 1 && !row.cells.iter().any(is_value))
         .map(move |(at, row)| Candidate {
             separator,
-            at,
-            plain: row.cells.iter().map(plain_title).collect(),
-            bare: bare_titles(&row.cells),
+            row_index: at,
+            plain_titles: row.cells.iter().map(plain_title).collect(),
+            bare_titles: bare_titles(&row.cells),
         })
 }
 
 /// Counts the leading rows that have a date and a number, and finds the header above them. The
 /// header's titles need not be known, but it has no values and about as many cells as those rows.
-fn above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)> {
+fn find_header_above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)> {
     let rows: Vec<_> = Rows::new(text, separator)
         .take(HEADER_SEARCH_LINES)
         .map(|row| row.cells)
         .collect();
     let is_payment = |cells: &StringRecord| {
-        let is_date = |cell: &str| is_day(without_hour(cell).0);
+        let is_date = |cell: &str| is_date(strip_time(cell).0);
         cells.iter().any(is_date)
             && cells
                 .iter()
-                .any(|cell| !is_date(cell) && Numbers::default().observe(cell))
+                .any(|cell| !is_date(cell) && NumberFormat::default().observe(cell))
     };
     let count_filled =
         |cells: &StringRecord| cells.iter().filter(|cell| !cell.trim().is_empty()).count();
@@ -340,7 +346,7 @@ fn above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)>
         .iter()
         .map(|index| count_filled(&rows[*index]))
         .collect();
-    let width = most_common(&widths);
+    let width = most_common_width(&widths);
     let first = *payments
         .iter()
         .find(|index| count_filled(&rows[**index]) >= width)?;
@@ -360,11 +366,14 @@ fn above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)>
 }
 
 /// The first of the rows with the most known titles.
-fn by_names<'c>(candidates: &'c [Candidate], known: &Known) -> Option<&'c Candidate> {
+fn find_by_known_titles<'c>(
+    candidates: &'c [Candidate],
+    known: &KnownTitles,
+) -> Option<&'c Candidate> {
     let scored = candidates
         .iter()
         .rev()
-        .map(|candidate| (known.score(&candidate.bare), candidate));
+        .map(|candidate| (known.score(&candidate.bare_titles), candidate));
     scored
         .max_by_key(|(score, _)| *score)
         .filter(|(score, _)| score.known_titles > 1)
@@ -374,18 +383,18 @@ fn by_names<'c>(candidates: &'c [Candidate], known: &Known) -> Option<&'c Candid
 /// Whether a cell can't be a title because it is a date, a fraction or a long number. Short
 /// integers may be years or hours.
 pub(super) fn is_value(cell: &str) -> bool {
-    let mut numbers = Numbers::default();
+    let mut numbers = NumberFormat::default();
     if cell.len() > 4 && cell.bytes().all(|byte| byte.is_ascii_digit()) {
         return true;
     }
     numbers.observe(cell);
-    numbers != Numbers::default()
-        || (cell.len() > 7 && Days::DAY_FIRST.date(cell, Some(20)).is_some())
+    numbers != NumberFormat::default()
+        || (cell.len() > 7 && DateFormat::DAY_FIRST.parse_date(cell, Some(20)).is_some())
 }
 
 /// The widths of the first rows. A comment line has width 0.
-fn widths(text: &str, separator: char) -> Vec<usize> {
-    let width = |cells: &StringRecord| if is_remark(cells) { 0 } else { cells.len() };
+fn row_widths(text: &str, separator: char) -> Vec<usize> {
+    let width = |cells: &StringRecord| if is_comment(cells) { 0 } else { cells.len() };
     Rows::new(text, separator)
         .take(HEADER_SEARCH_LINES)
         .map(|row| width(&row.cells))
@@ -393,16 +402,16 @@ fn widths(text: &str, separator: char) -> Vec<usize> {
 }
 
 /// Whether the line is a comment that begins with `#`.
-pub(super) fn is_remark(cells: &StringRecord) -> bool {
-    filled(cells) == 1 && cells[0].trim_start().starts_with('#')
+pub(super) fn is_comment(cells: &StringRecord) -> bool {
+    filled_width(cells) == 1 && cells[0].trim_start().starts_with('#')
 }
 
 /// The separator that gives the most lines the same number of cells. A tie goes to the one that
 /// gives more cells.
-pub(super) fn separator(text: &str, separators: &[char]) -> char {
+pub(super) fn detect_separator(text: &str, separators: &[char]) -> char {
     let score = |separator: char| {
-        let widths = widths(text, separator);
-        let width = most_common(&widths);
+        let widths = row_widths(text, separator);
+        let width = most_common_width(&widths);
         let agreeing = widths.iter().filter(|other| **other == width).count();
         if width > 1 { (agreeing, width) } else { (0, 0) }
     };
@@ -416,7 +425,7 @@ pub(super) fn separator(text: &str, separators: &[char]) -> char {
 }
 
 /// The most frequent width. The larger one wins a tie.
-pub(super) fn most_common(widths: &[usize]) -> usize {
+pub(super) fn most_common_width(widths: &[usize]) -> usize {
     let count = |width: usize| widths.iter().filter(|other| **other == width).count();
     widths
         .iter()
@@ -427,9 +436,9 @@ pub(super) fn most_common(widths: &[usize]) -> usize {
 }
 
 /// The first row that has the most common width, or one cell more.
-fn by_width(text: &str, separator: char) -> Option<usize> {
-    let widths = widths(text, separator);
-    let width = most_common(&widths);
+fn find_by_width(text: &str, separator: char) -> Option<usize> {
+    let widths = row_widths(text, separator);
+    let width = most_common_width(&widths);
     widths
         .iter()
         .position(|other| *other == width || *other == width + 1)

@@ -9,28 +9,28 @@ use allod_protocol::{
         schema::Schema,
         value::{Decimal, Value},
     },
-    step::command::Identity,
+    step::command::RecordIdentity,
 };
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use super::{
     drafts::{RowDraft, RowDrafts},
-    money::Paid,
+    money::RawAmount,
 };
 use crate::import::{
-    Collected, ImportError, ImportItem, Position, Reason,
-    digest::{Digest, Short},
-    drafts::{PHONE_DIGITS, name_of},
-    names::Ids,
-    text_of,
+    Collector, ImportError, ImportItem, Position, Reason,
+    digest::{Digest, ShortDigest},
+    drafts::{PHONE_DIGITS, normalised_name},
+    field_text,
+    names::IdAllocator,
 };
 
 /// The fields that distinguish people with the same name.
-const TELLING: [&str; 2] = ["email", "phone"];
+const DISTINGUISHING_FIELDS: [&str; 2] = ["email", "phone"];
 
 /// Reduces a text to lowercase letters and digits without accents, so that encoding, spacing and
 /// case don't matter.
-pub(super) fn letters(text: &str) -> String {
+pub(super) fn fold_text(text: &str) -> String {
     if text.is_ascii() {
         let mut plain = String::with_capacity(text.len());
         plain.extend(
@@ -50,25 +50,25 @@ pub(super) fn letters(text: &str) -> String {
 /// A row's position among the rows that resemble it.
 #[derive(Clone, Copy, Default)]
 struct Rank {
-    key: Short,
+    key: ShortDigest,
     /// The digest in its id.
-    told: Short,
+    id_digest: ShortDigest,
     /// Its number among the rows with its key, from 1.
-    equal: u32,
+    number_by_key: u32,
     /// Its number among the rows that also have its content, from 1.
-    same: u32,
+    number_by_content: u32,
 }
 
 /// Gives rows their ids and identities, and makes records of them. A duplicate row of a named kind
 /// is skipped.
-pub(super) fn take_settled(
+pub(super) fn collect_records(
     kind: &Kind,
     mut drafts: RowDrafts,
-    collected: &mut Collected,
+    collected: &mut Collector,
 ) -> Result<(), ImportError> {
-    let keyed_schema = Schema::of(kind).filter(|schema| !schema.key.is_empty());
-    let (ranks, order) = ranks(&drafts);
-    let mut ids = contested_ids(keyed_schema, &drafts, &ranks, order);
+    let keyed_schema = Schema::for_kind(kind).filter(|schema| !schema.key.is_empty());
+    let (ranks, order) = rank_rows(&drafts);
+    let mut ids = assign_contested_ids(keyed_schema, &drafts, &ranks, order);
     for (index, rank) in ranks.into_iter().enumerate() {
         drafts.free_before(index);
         let (draft, fields) = drafts.with_fields(index);
@@ -80,19 +80,20 @@ pub(super) fn take_settled(
                 continue;
             }
             None => {
-                let base = base(&draft, rank);
-                RecordId::parse(&base).unwrap_or_else(|_| Ids::default().numbered(base))
+                let base = base_id(&draft, rank);
+                RecordId::parse(&base)
+                    .unwrap_or_else(|_| IdAllocator::default().allocate_numbered(base))
             }
         };
 
         let likely = if keyed_schema.is_some() {
-            people(&fields)
+            person_identities(&fields)
         } else {
-            vec![format!("row:{}:{}", rank.key, rank.equal)]
+            vec![format!("row:{}:{}", rank.key, rank.number_by_key)]
         };
-        let identity = identity(&draft, rank, likely);
+        let identity = build_identity(&draft, rank, likely);
         let about = draft.about.map(str::to_owned);
-        collected.take(
+        collected.add_record(
             ImportItem {
                 record: RecordPath {
                     kind: kind.clone(),
@@ -110,17 +111,18 @@ pub(super) fn take_settled(
 
 /// Numbers equal rows, independently of their position in the file. Also returns the order that it
 /// went by.
-fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
+fn rank_rows(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
     let mut ranks = Vec::with_capacity(drafts.len());
     let mut keys = Vec::with_capacity(drafts.len());
     for (index, draft) in (0_u32..).zip(drafts.iter()) {
-        let key = key(&draft).half();
-        let id_digest = given(&draft).map_or(key, |given| Digest::of([given]).half());
+        let key = key_digest(&draft).half();
+        let id_digest =
+            source_identity(&draft).map_or(key, |given| Digest::from_parts([given]).half());
         ranks.push(Rank {
             key: key.short(),
-            told: id_digest.short(),
-            equal: 1,
-            same: 1,
+            id_digest: id_digest.short(),
+            number_by_key: 1,
+            number_by_content: 1,
         });
         keys.push((key, index));
     }
@@ -138,9 +140,9 @@ fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
             let (_, current) = pair[1];
             let previous_rank = ranks[previous as usize];
             let rank = &mut ranks[current as usize];
-            rank.equal = previous_rank.equal + 1;
-            rank.same = if content(previous) == content(current) {
-                previous_rank.same + 1
+            rank.number_by_key = previous_rank.number_by_key + 1;
+            rank.number_by_content = if content(previous) == content(current) {
+                previous_rank.number_by_content + 1
             } else {
                 1
             };
@@ -151,29 +153,35 @@ fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
 
 /// The ids of the rows that may want the same one as another: named rows, and those that share
 /// their digest.
-fn contested_ids(
+fn assign_contested_ids(
     keyed_schema: Option<&Schema>,
     drafts: &RowDrafts,
     ranks: &[Rank],
     order: Vec<u32>,
 ) -> HashMap<usize, RecordId> {
-    let mut digests: Vec<Short> = ranks.iter().map(|rank| rank.told).collect();
+    let mut digests: Vec<ShortDigest> = ranks.iter().map(|rank| rank.id_digest).collect();
     digests.sort_unstable();
-    let shared: Vec<Short> = digests
+    let shared: Vec<ShortDigest> = digests
         .windows(2)
         .filter(|pair| pair[0] == pair[1])
         .map(|pair| pair[0])
         .collect();
 
-    let mut ids = Ids::default();
+    let mut ids = IdAllocator::default();
     let assign_id = |index: usize| match keyed_schema {
         Some(_) => {
             let (draft, fields) = drafts.with_fields(index);
-            Some((index, ids.give(keyed_schema, &fields, None, draft.content)?))
+            Some((
+                index,
+                ids.allocate(keyed_schema, &fields, None, draft.content)?,
+            ))
         }
         None => {
-            shared.binary_search(&ranks[index].told).ok()?;
-            Some((index, ids.numbered(base(&drafts.get(index), ranks[index]))))
+            shared.binary_search(&ranks[index].id_digest).ok()?;
+            Some((
+                index,
+                ids.allocate_numbered(base_id(&drafts.get(index), ranks[index])),
+            ))
         }
     };
 
@@ -185,19 +193,19 @@ fn contested_ids(
 }
 
 /// The id of a row without a name, unless an earlier row has it.
-fn base(draft: &RowDraft<'_>, rank: Rank) -> String {
+fn base_id(draft: &RowDraft<'_>, rank: Rank) -> String {
     draft.day.map_or_else(
-        || rank.told.to_string(),
-        |day| format!("{day}-{}", rank.told),
+        || rank.id_digest.to_string(),
+        |day| format!("{day}-{}", rank.id_digest),
     )
 }
 
 /// The identity that the row's own identifier gives it, if it has one.
-fn given(draft: &RowDraft<'_>) -> Option<String> {
-    let (title, value) = draft.given?;
+fn source_identity(draft: &RowDraft<'_>) -> Option<String> {
+    let (title, value) = draft.source_id?;
     // The two sides of a transfer between one's own accounts may share an identifier.
     let is_out = draft
-        .paid
+        .raw_amount
         .map(|paid| paid.is_marked_out)
         .or(draft.amount.map(Decimal::is_negative));
     let sign = match is_out {
@@ -209,30 +217,39 @@ fn given(draft: &RowDraft<'_>) -> Option<String> {
 }
 
 /// Adds the natural keys of a row's content to those that it has.
-fn identity(draft: &RowDraft<'_>, Rank { same, .. }: Rank, mut likely: Vec<String>) -> Identity {
+fn build_identity(
+    draft: &RowDraft<'_>,
+    Rank {
+        number_by_content: same,
+        ..
+    }: Rank,
+    mut likely: Vec<String>,
+) -> RecordIdentity {
     let content = draft.content.half().short();
-    match draft.paid {
+    match draft.raw_amount {
         // The content digest ignores signs, so it alone would confuse the two sides of a transfer.
-        Some(Paid { form, .. }) => likely.extend([
+        Some(RawAmount {
+            fingerprint: form, ..
+        }) => likely.extend([
             format!(
                 "{}{content}:{}:{form}:{same}",
-                Identity::EXACT,
+                RecordIdentity::EXACT_PREFIX,
                 draft.account
             ),
-            format!("{}content:{content}:{same}", Identity::FORMER),
+            format!("{}content:{content}:{same}", RecordIdentity::FORMER_PREFIX),
         ]),
         None => likely.push(format!("content:{content}:{same}")),
     }
 
-    Identity {
-        given: given(draft),
-        likely,
+    RecordIdentity {
+        source_id: source_identity(draft),
+        natural_keys: likely,
     }
 }
 
 /// The digest of a row's identifying fields.
-fn key(draft: &RowDraft<'_>) -> Digest {
-    let Some(text) = draft.told_by else {
+fn key_digest(draft: &RowDraft<'_>) -> Digest {
+    let Some(text) = draft.identifying_text else {
         return draft.content;
     };
 
@@ -240,15 +257,15 @@ fn key(draft: &RowDraft<'_>) -> Digest {
         .amount
         .map(|amount| amount.to_string())
         .unwrap_or_default();
-    Digest::of([draft.day.unwrap_or_default(), draft.account, &amount, text])
+    Digest::from_parts([draft.day.unwrap_or_default(), draft.account, &amount, text])
 }
 
 /// One identity for the name with the email address, and one for the name with the phone number.
-fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
-    let name = name_of(fields);
-    TELLING
+fn person_identities(fields: &[(FieldName, Value)]) -> Vec<String> {
+    let name = normalised_name(fields);
+    DISTINGUISHING_FIELDS
         .into_iter()
-        .filter_map(|field| Some((field, text_of(fields, field)?)))
+        .filter_map(|field| Some((field, field_text(fields, field)?)))
         .map(|(field, value)| {
             let digits: String = value.chars().filter(char::is_ascii_digit).collect();
             let last = &digits[digits.len().saturating_sub(PHONE_DIGITS)..];

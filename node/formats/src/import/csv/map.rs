@@ -7,10 +7,10 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use strum::EnumIter;
 use utoipa::ToSchema;
 
-use super::super::{
-    cell_parsing::{Days, Numbers},
-    names::{digits_of, plain_name},
-    words::{is_currency, measure},
+use crate::import::{
+    cell_parsing::{DateFormat, NumberFormat},
+    names::{name_digest, normalise_name},
+    vocabulary::{is_currency, parse_measure},
 };
 
 /// The content of a map file. Anything that it leaves out is detected or asked.
@@ -170,7 +170,7 @@ impl<'de> Deserialize<'de> for Column {
             untagged,
             expecting = "a column is a title in quotation marks, or a number"
         )]
-        enum Written {
+        enum Untagged {
             Title(String),
             Position(usize),
         }
@@ -180,9 +180,9 @@ impl<'de> Deserialize<'de> for Column {
                 .map_or_else(Self::Position, Self::Title));
         }
 
-        Ok(match Written::deserialize(from)? {
-            Written::Title(title) => Self::Title(title),
-            Written::Position(position) => Self::Position(position),
+        Ok(match Untagged::deserialize(from)? {
+            Untagged::Title(title) => Self::Title(title),
+            Untagged::Position(position) => Self::Position(position),
         })
     }
 }
@@ -222,7 +222,7 @@ impl Topic {
 
     /// The possible answers. The list is empty if the answer is a column or a column's values.
     #[must_use]
-    pub const fn words(self) -> &'static [&'static str] {
+    pub const fn answers(self) -> &'static [&'static str] {
         match self {
             Self::Kind => &[
                 "transaction",
@@ -261,7 +261,7 @@ impl TableMap {
         if map
             .currency
             .as_ref()
-            .is_some_and(|currency| !measure(currency).is_some_and(is_currency))
+            .is_some_and(|currency| !parse_measure(currency).is_some_and(is_currency))
         {
             return Err("currency must be a code such as EUR".to_owned());
         }
@@ -290,7 +290,10 @@ impl TableMap {
                 return format!("{line}\n");
             };
 
-            let quoted = topic.words().iter().map(|answer| format!(" \"{answer}\""));
+            let quoted = topic
+                .answers()
+                .iter()
+                .map(|answer| format!(" \"{answer}\""));
             let alternatives: String = quoted.filter(|answer| !line.ends_with(answer)).collect();
             format!("{line}  # ?{alternatives}\n")
         };
@@ -301,16 +304,16 @@ impl TableMap {
             .collect()
     }
 
-    /// The map's answer to a topic, if that is one of [`Topic::words`].
+    /// The map's answer to a topic, if that is one of [`Topic::answers`].
     #[must_use]
-    pub fn word(&self, topic: Topic) -> Option<String> {
+    pub fn answer(&self, topic: Topic) -> Option<String> {
         let keys = toml::Table::try_from(self).ok()?;
         let answer = keys.get(&topic.key())?.as_str()?;
         Some(answer.to_owned())
     }
 
     /// Sets the answer to a topic. An invalid word changes nothing.
-    pub fn set_word(&mut self, topic: Topic, answer: &str) {
+    pub fn set_answer(&mut self, topic: Topic, answer: &str) {
         let mut keys = toml::Table::try_from(&*self).unwrap_or_default();
         keys.insert(topic.key(), answer.into());
         if let Ok(map) = keys.try_into() {
@@ -348,17 +351,17 @@ impl TableMap {
             .any(|field| self.has_column(field))
     }
 
-    pub(in crate::import) fn day_order(&self) -> Option<Days> {
+    pub(in crate::import) fn day_order(&self) -> Option<DateFormat> {
         self.days.map(|order| match order {
-            DayOrder::Ymd => Days::year_first(),
-            DayOrder::Dmy => Days::DAY_FIRST,
-            DayOrder::Mdy => Days::MONTH_FIRST,
+            DayOrder::Ymd => DateFormat::year_first(),
+            DayOrder::Dmy => DateFormat::DAY_FIRST,
+            DayOrder::Mdy => DateFormat::MONTH_FIRST,
         })
     }
 
-    pub(in crate::import) fn point(&self) -> Option<Numbers> {
+    pub(in crate::import) fn number_format(&self) -> Option<NumberFormat> {
         self.decimal
-            .map(|point| Numbers::with_point(if point == Point::Dot { '.' } else { ',' }))
+            .map(|point| NumberFormat::with_point(if point == Point::Dot { '.' } else { ',' }))
     }
 
     pub(super) fn titles(&self) -> impl Iterator<Item = &str> {
@@ -372,10 +375,10 @@ impl TableMap {
 /// Normalises a column title. A title without Latin letters becomes a digest, since the column's
 /// position may change.
 pub(super) fn plain_title(title: &str) -> String {
-    plain_name(title, "").unwrap_or_else(|| {
+    normalise_name(title, "").unwrap_or_else(|| {
         if title.trim().is_empty() {
             return String::new();
         }
-        format!("column_{}", digits_of(title.trim()))
+        format!("column_{}", name_digest(title.trim()))
     })
 }

@@ -11,23 +11,21 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::{
-    super::digest::Digest,
-    map::{Sign, TableMap},
-};
+use super::map::{Sign, TableMap};
+use crate::import::digest::Digest;
 
 /// The digest of a table's titles, regardless of their order.
-pub(super) fn shape(plain_titles: &[String]) -> String {
+pub(super) fn titles_digest(plain_titles: &[String]) -> String {
     let mut sorted: Vec<_> = plain_titles
         .iter()
         .filter(|title| !title.is_empty())
         .collect();
     sorted.sort();
-    Digest::of(sorted).short()
+    Digest::from_parts(sorted).short_hex()
 }
 
 /// The part of a shape that does not depend on the signs.
-fn layout(shape: &str) -> &str {
+fn layout_of_shape(shape: &str) -> &str {
     shape.split_once('/').map_or(shape, |(layout, _)| layout)
 }
 
@@ -48,14 +46,14 @@ impl TableMaps {
     }
 
     /// The map for a layout, or the signs for a whole shape.
-    pub(super) fn of(&self, shape: &str) -> Option<&TableMap> {
+    pub(super) fn get(&self, shape: &str) -> Option<&TableMap> {
         self.maps.get(shape)
     }
 
     /// Whether any table of this layout used a plus for money out.
-    pub(super) fn turns(&self, table_layout: &str) -> bool {
-        self.maps
-            .iter()
-            .any(|(shape, map)| layout(shape) == table_layout && map.signs == Some(Sign::PlusIsOut))
+    pub(super) fn has_plus_for_money_out(&self, table_layout: &str) -> bool {
+        self.maps.iter().any(|(shape, map)| {
+            layout_of_shape(shape) == table_layout && map.signs == Some(Sign::PlusIsOut)
+        })
     }
 }

@@ -63,7 +63,9 @@ impl Quantity {
         cells: &StringRecord,
     ) -> Option<(Decimal, Option<Unit>)> {
         let parse = |index: &usize| {
-            let amount = columns[*index].numbers.amount(cells.get(*index)?)?;
+            let amount = columns[*index]
+                .number_format
+                .parse_amount(cells.get(*index)?)?;
             let number = amount.signed().to_string().parse::<Decimal>().ok()?;
             (number.abs() < NUMBER_LIMIT.into()).then_some((number, amount.measure))
         };

@@ -4,41 +4,39 @@ use allod_protocol::model::value::{Decimal, Type};
 use csv::StringRecord;
 use serde::{Deserialize, Serialize};
 
-use super::{
-    super::{
-        cell_parsing::Amount,
-        words::{WORDS, Way, is_currency},
-    },
-    columns::{Column, Columns},
+use super::columns::{Column, Columns};
+use crate::import::{
+    cell_parsing::Amount,
+    vocabulary::{Direction, WORDS, is_currency},
 };
 
 /// The columns that make up the amount.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Amounts {
+pub(super) enum AmountColumns {
     /// One column, and perhaps another that gives each amount's direction.
-    Together {
+    Single {
         amount: usize,
-        way: Option<usize>,
+        direction: Option<usize>,
     },
     /// One column for each direction.
-    Apart {
+    Split {
         debit: Option<usize>,
         credit: Option<usize>,
     },
 }
 
 /// How the amounts of a table are read.
-pub(super) struct Money {
-    pub(super) amounts: Amounts,
+pub(super) struct AmountReader {
+    pub(super) columns: AmountColumns,
     pub(super) fee: Option<usize>,
     /// The values of the direction column, each with its direction.
-    pub(super) ways: Vec<(String, Way)>,
+    pub(super) directions: Vec<(String, Direction)>,
 }
 
 /// The amount of one row as it is written. Its direction comes from its column, or from a word in
 /// the row.
 #[derive(Clone, Copy, Serialize, Deserialize)]
-pub(super) struct Paid {
+pub(super) struct RawAmount {
     pub(super) amount: Amount,
     pub(super) fee: Option<Decimal>,
     /// Whether the direction comes from a payment type, rather than from a marker such as `DR`.
@@ -48,7 +46,7 @@ pub(super) struct Paid {
     pub(super) is_marked_out: bool,
     /// The signs and untitled columns, which the digest of the row's letters omits. No answer
     /// changes this either.
-    pub(super) form: u64,
+    pub(super) fingerprint: u64,
 }
 
 pub(super) fn is_zero(number: Decimal) -> bool {
@@ -66,7 +64,7 @@ pub(super) fn magnitude(number: Decimal) -> Decimal {
 
 /// How many minus signs a row has, and which of its columns without a title hold a number that is
 /// not zero.
-fn form(columns: &[Column], cells: &StringRecord) -> u64 {
+fn row_fingerprint(columns: &[Column], cells: &StringRecord) -> u64 {
     let minus = cells
         .iter()
         .filter(|cell| cell.contains(['-', '−', '–', '(']))
@@ -74,7 +72,7 @@ fn form(columns: &[Column], cells: &StringRecord) -> u64 {
     let untitled = columns
         .iter()
         .zip(cells)
-        .filter(|(column, _)| column.plain.is_empty())
+        .filter(|(column, _)| column.plain_title.is_empty())
         .take(48);
     let mut non_zero_bits = 0;
     for (_, cell) in untitled {
@@ -84,133 +82,140 @@ fn form(columns: &[Column], cells: &StringRecord) -> u64 {
     (non_zero_bits << 16) | minus
 }
 
-impl Amounts {
+impl AmountColumns {
     /// Whether a column's cells go into the amount, and into no field of their own.
-    pub(super) fn takes(self, column: usize) -> bool {
+    pub(super) fn includes(self, column: usize) -> bool {
         match self {
-            Self::Together { amount, .. } => amount == column,
-            Self::Apart { debit, credit } => debit == Some(column) || credit == Some(column),
+            Self::Single { amount, .. } => amount == column,
+            Self::Split { debit, credit } => debit == Some(column) || credit == Some(column),
         }
     }
 }
 
-impl Money {
+impl AmountReader {
     /// Marks the amount columns as decimals.
-    pub(super) fn are_decimals(&self, columns: &mut Columns) {
+    pub(super) fn mark_amount_columns(&self, columns: &mut Columns) {
         for (index, column) in columns.iter_mut().enumerate() {
-            if self.amounts.takes(index) {
+            if self.columns.includes(index) {
                 column.value_type = Some(Type::Decimal);
                 column.is_amount = true;
             }
         }
     }
 
-    pub(super) fn columns<'c>(
+    pub(super) fn amount_columns<'c>(
         &self,
         columns: &'c Columns,
     ) -> impl Iterator<Item = &'c Column> + use<'c> {
-        let both = match self.amounts {
-            Amounts::Together { amount, .. } => [Some(amount), None],
-            Amounts::Apart { debit, credit } => [debit, credit],
+        let both = match self.columns {
+            AmountColumns::Single { amount, .. } => [Some(amount), None],
+            AmountColumns::Split { debit, credit } => [debit, credit],
         };
         both.into_iter().flatten().map(|index| &columns[index])
     }
 
-    pub(super) fn titled_currency(&self, columns: &Columns) -> Option<&'static str> {
-        self.columns(columns)
+    pub(super) fn currency_in_title(&self, columns: &Columns) -> Option<&'static str> {
+        self.amount_columns(columns)
             .find_map(|column| column.measure)
             .filter(|measure| is_currency(measure))
     }
 
     /// The non-empty amount cells of a row.
-    pub(super) fn cells<'r>(
+    pub(super) fn amount_cells<'r>(
         &self,
         cells: &'r StringRecord,
     ) -> impl Iterator<Item = &'r str> + use<'r> {
         let cell = |column: usize| cells.get(column);
-        let both = match self.amounts {
-            Amounts::Together { amount, .. } => [cell(amount), None],
-            Amounts::Apart { debit, credit } => [debit.and_then(cell), credit.and_then(cell)],
+        let both = match self.columns {
+            AmountColumns::Single { amount, .. } => [cell(amount), None],
+            AmountColumns::Split { debit, credit } => [debit.and_then(cell), credit.and_then(cell)],
         };
         both.into_iter()
             .flatten()
-            .filter(|cell| !WORDS.cells.is_nothing(cell))
+            .filter(|cell| !WORDS.cells.is_placeholder(cell))
     }
 
     /// Reads the amount and the fee of a row. Returns `None` if its amount is not a number.
-    pub(super) fn of(&self, columns: &[Column], cells: &StringRecord) -> Option<Paid> {
-        let parse = |column: usize| columns[column].numbers.amount(cells.get(column)?);
-        let form = form(columns, cells);
+    pub(super) fn read_row(&self, columns: &[Column], cells: &StringRecord) -> Option<RawAmount> {
+        let parse = |column: usize| {
+            columns[column]
+                .number_format
+                .parse_amount(cells.get(column)?)
+        };
+        let form = row_fingerprint(columns, cells);
         let fee = self
             .fee
             .and_then(parse)
             .map(Amount::signed)
             .filter(|fee| !is_zero(*fee));
-        match self.amounts {
-            Amounts::Together { amount, way } => {
+        match self.columns {
+            AmountColumns::Single {
+                amount,
+                direction: way,
+            } => {
                 let mut amount = parse(amount)?;
                 let word = match way {
-                    Some(way) if amount.way.is_none() => cells.get(way).unwrap_or_default(),
+                    Some(way) if amount.direction.is_none() => cells.get(way).unwrap_or_default(),
                     _ => "",
                 };
                 let known = self
-                    .ways
+                    .directions
                     .iter()
                     .find(|(value, _)| value == word.trim())
                     .map(|(_, way)| *way);
-                amount.way = amount.way.or(known);
-                let is_by_type = known.is_some() && Way::of(word).is_none();
+                amount.direction = amount.direction.or(known);
+                let is_by_type = known.is_some() && Direction::from_marker(word).is_none();
 
-                Some(Paid {
+                Some(RawAmount {
                     amount,
                     fee,
                     is_by_type,
                     is_marked_out: amount.is_negative,
-                    form,
+                    fingerprint: form,
                 })
             }
-            Amounts::Apart { debit, credit } => {
+            AmountColumns::Split { debit, credit } => {
                 let debited = debit.and_then(parse);
                 let credited = credit.and_then(parse);
                 // A zero next to an unreadable cell must not be taken for the amount.
-                if debited.iter().chain(&credited).count() < self.cells(cells).count() {
+                if debited.iter().chain(&credited).count() < self.amount_cells(cells).count() {
                     return None;
                 }
 
                 let measure = debited
                     .and_then(|debited| debited.measure)
                     .or_else(|| credited?.measure);
-                let is_non_zero = |amount: &Amount| !is_zero(amount.size);
+                let is_non_zero = |amount: &Amount| !is_zero(amount.magnitude);
                 let (size, is_negative, way) =
                     match (debited.filter(is_non_zero), credited.filter(is_non_zero)) {
                         (Some(debited), None) => {
-                            (debited.size, debited.is_negative, Some(Way::Out))
+                            (debited.magnitude, debited.is_negative, Some(Direction::Out))
                         }
                         (None, Some(credited)) => (
-                            credited.size,
+                            credited.magnitude,
                             credited.signed().is_negative(),
-                            Some(Way::In),
+                            Some(Direction::In),
                         ),
                         (Some(debited), Some(credited)) => {
-                            let sum = debited.size.negated().plus(credited.signed())?;
+                            let sum = debited.magnitude.negated().checked_add(credited.signed())?;
                             (magnitude(sum), sum.is_negative(), None)
                         }
-                        (None, None) => (debited.or(credited)?.size, false, None),
+                        (None, None) => (debited.or(credited)?.magnitude, false, None),
                     };
 
                 let amount = Amount {
-                    size,
+                    magnitude: size,
                     is_negative,
-                    way,
+                    direction: way,
                     measure,
                 };
-                let is_marked_out = is_negative || way == Some(Way::Out);
-                Some(Paid {
+                let is_marked_out = is_negative || way == Some(Direction::Out);
+                Some(RawAmount {
                     amount,
                     fee,
                     is_by_type: false,
                     is_marked_out,
-                    form,
+                    fingerprint: form,
                 })
             }
         }

@@ -21,7 +21,7 @@ use super::{
     rows::Row,
     table::Table,
 };
-use crate::import::{Reason, words::WORDS};
+use crate::import::{Reason, vocabulary::WORDS};
 
 impl Table<'_> {
     /// Reads all rows of a meter's table, and notes what is unsure about them. Returns `None` for
@@ -97,11 +97,13 @@ impl Table<'_> {
         let register_cells: Vec<_> = meter.registers.iter().map(|column| cell(*column)).collect();
         let register = numbering.register(register_cells.join(" "));
         let mut row_channel = register.channel.ok_or(Reason::NotEnergy {})?;
-        if let (Some(drawn_values), Some(column)) = (&self.map.out, self.columns.of("direction")) {
+        if let (Some(drawn_values), Some(column)) =
+            (&self.map.out, self.columns.index_of("direction"))
+        {
             let is_drawn = drawn_values.iter().any(|value| value == cell(column));
             row_channel.flow = Some(if is_drawn { Flow::Drawn } else { Flow::FedIn });
         }
-        let meter_number = numbering.meter(self.columns.of("meter").map_or("", cell));
+        let meter_number = numbering.meter(self.columns.index_of("meter").map_or("", cell));
 
         let mut readings = Vec::new();
         for quantity in &meter.quantities {
@@ -152,13 +154,13 @@ impl Table<'_> {
         }
 
         let may_have_electricity = !unitless.iter().all(|channel| channel.is_gas_or_water());
-        let guess = if may_have_electricity && !Channel::detect(&self.above.words).is_gas_or_water()
-        {
-            Measure::Kwh
-        } else {
-            Measure::M3
-        };
-        let unit = match self.answer(Topic::Measure, |map| &mut map.measure, guess) {
+        let guess =
+            if may_have_electricity && !Channel::detect(&self.preamble.text).is_gas_or_water() {
+                Measure::Kwh
+            } else {
+                Measure::M3
+            };
+        let unit = match self.answer_or_guess(Topic::Measure, |map| &mut map.measure, guess) {
             Measure::Kwh => Unit::KilowattHour,
             Measure::Wh => Unit::WattHour,
             Measure::M3 => Unit::CubicMetre,
@@ -203,16 +205,16 @@ impl Table<'_> {
         };
         let earlier = earlier.filter(|supply| *supply != Supply::Electricity);
 
-        let mut context = vec![&self.above.words];
+        let mut context = vec![&self.preamble.text];
         if channels().all(is_unknown) {
             context.extend(self.columns.iter().map(|column| &column.title));
         }
         for column in self
             .columns
             .iter()
-            .filter(|column| column.seen.is_constant())
+            .filter(|column| column.stats.is_constant())
         {
-            context.extend(column.seen.values());
+            context.extend(column.stats.distinct_values());
         }
         let hinted_commodity = commodity_in_file_name(self.hints.name).or_else(|| {
             context
@@ -231,12 +233,13 @@ impl Table<'_> {
             self.map.supply = Some(Supply::Electricity);
             return true;
         };
-        let (commodity, flow) = match self.answer(Topic::Supply, |map| &mut map.supply, guess) {
-            Supply::Electricity => (None, Flow::Drawn),
-            Supply::Exported => (None, Flow::FedIn),
-            Supply::Gas => (Some(Commodity::Gas), Flow::Drawn),
-            Supply::Water => (Some(Commodity::Water), Flow::Drawn),
-        };
+        let (commodity, flow) =
+            match self.answer_or_guess(Topic::Supply, |map| &mut map.supply, guess) {
+                Supply::Electricity => (None, Flow::Drawn),
+                Supply::Exported => (None, Flow::FedIn),
+                Supply::Gas => (Some(Commodity::Gas), Flow::Drawn),
+                Supply::Water => (Some(Commodity::Water), Flow::Drawn),
+            };
 
         for reading in readings {
             if is_unknown(reading.channel) {
@@ -283,11 +286,11 @@ impl Numbering {
         *self.registers.entry(name).or_insert_with_key(|name| {
             let plain = plain_title(name);
             let channel = Channel::detect(name);
-            let is_energy = !WORDS.meters.other.are_in(&plain);
+            let is_energy = !WORDS.meters.other.occur_in(&plain);
             Register {
                 number,
                 channel: is_energy.then_some(channel),
-                is_part: channel.flow.is_some() || WORDS.meters.part.are_in(&plain),
+                is_part: channel.flow.is_some() || WORDS.meters.part.occur_in(&plain),
             }
         })
     }

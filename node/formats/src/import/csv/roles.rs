@@ -11,15 +11,15 @@ use csv::StringRecord;
 
 use super::{
     balance,
-    columns::{Column, Columns, DAYS, Seen, is_money},
+    columns::{CellStats, Column, Columns, DATE_FIELDS, is_payment_schema},
     map::Topic,
-    money::{Amounts, Money, is_zero, magnitude},
-    table::{PAYMENT_TEXTS, READING_TOLD_BY, Table},
+    money::{AmountColumns, AmountReader, is_zero, magnitude},
+    table::{PAYMENT_TEXT_FIELDS, READING_KEY_FIELDS, Table},
 };
 use crate::import::{
     ImportError,
-    cell_parsing::Numbers,
-    words::{WORDS, Way},
+    cell_parsing::NumberFormat,
+    vocabulary::{Direction, WORDS},
 };
 
 /// The most numeric columns and rows that are searched for a running balance. The work is cubic in
@@ -28,29 +28,36 @@ const PROOF_COLUMNS_MAX: usize = 10;
 const PROOF_ROWS_MAX: usize = 40;
 
 /// Parses a cell's number before the table's decimal separator is decided.
-fn number(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
-    let format = columns[index].numbers.or(Numbers::with_point('.'));
-    let amount = format.amount(row.get(index)?)?;
+fn parse_number(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
+    let format = columns[index]
+        .number_format
+        .or(NumberFormat::with_point('.'));
+    let amount = format.parse_amount(row.get(index)?)?;
     Some(amount.signed())
 }
 
-fn size(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
-    number(columns, row, index)
+fn non_zero_magnitude(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
+    parse_number(columns, row, index)
         .filter(|value| !is_zero(*value))
         .map(magnitude)
 }
 
 /// Finds the amount columns and the balance column, if the balance follows from the amounts in most
 /// rows.
-pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amounts, usize)> {
+pub(super) fn find_by_running_balance(
+    columns: &Columns,
+    sample: &[StringRecord],
+) -> Option<(AmountColumns, usize)> {
     let rows = &sample[..sample.len().min(PROOF_ROWS_MAX)];
     let numeric: Vec<(usize, Values)> = (0..columns.len())
-        .filter(|index| columns[*index].seen.are_figures())
+        .filter(|index| columns[*index].stats.are_mostly_numbers())
         .take(PROOF_COLUMNS_MAX)
         .map(|index| {
             (
                 index,
-                rows.iter().map(|row| number(columns, row, index)).collect(),
+                rows.iter()
+                    .map(|row| parse_number(columns, row, index))
+                    .collect(),
             )
         })
         .collect();
@@ -64,7 +71,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
             .filter(|amount| !is_zero(**amount))
             .count();
         for (balance_index, balances) in &numeric {
-            if amount_columns.takes(*balance_index) {
+            if amount_columns.includes(*balance_index) {
                 continue;
             }
 
@@ -79,7 +86,7 @@ pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amou
                         balance: *balance,
                     })
                 });
-            let (consistent, steps) = balance::holding(lines);
+            let (consistent, steps) = balance::count_consistent(lines);
 
             // No balance confirms the first row, so between two consistent candidates the one with
             // more amounts wins.
@@ -102,12 +109,12 @@ fn amount_candidates(
     columns: &Columns,
     rows: &[StringRecord],
     numeric: &[(usize, Values)],
-) -> Vec<(Amounts, Values)> {
+) -> Vec<(AmountColumns, Values)> {
     let mut candidates = Vec::new();
     for (index, values) in numeric {
-        let single = Amounts::Together {
+        let single = AmountColumns::Single {
             amount: *index,
-            way: None,
+            direction: None,
         };
         let negated = values.iter().map(|value| value.map(Decimal::negated));
         candidates.push((single, values.clone()));
@@ -116,17 +123,17 @@ fn amount_candidates(
 
     for &(debit, _) in numeric {
         for &(credit, _) in numeric {
-            if !take_turns(columns, rows, debit, credit) {
+            if !are_alternating(columns, rows, debit, credit) {
                 continue;
             }
 
-            let split = Amounts::Apart {
+            let split = AmountColumns::Split {
                 debit: Some(debit),
                 credit: Some(credit),
             };
             let amounts = rows.iter().map(|row| {
-                let money_out = size(columns, row, debit).map(Decimal::negated);
-                money_out.or(size(columns, row, credit))
+                let money_out = non_zero_magnitude(columns, row, debit).map(Decimal::negated);
+                money_out.or(non_zero_magnitude(columns, row, credit))
             });
             candidates.push((split, amounts.collect()));
         }
@@ -135,8 +142,8 @@ fn amount_candidates(
 }
 
 /// Whether both columns have amounts, and never in the same row.
-fn take_turns(columns: &Columns, rows: &[StringRecord], first: usize, second: usize) -> bool {
-    let has_amount = |row: &StringRecord, index| size(columns, row, index).is_some();
+fn are_alternating(columns: &Columns, rows: &[StringRecord], first: usize, second: usize) -> bool {
+    let has_amount = |row: &StringRecord, index| non_zero_magnitude(columns, row, index).is_some();
     [first, second]
         .iter()
         .all(|index| rows.iter().any(|row| has_amount(row, *index)))
@@ -157,7 +164,7 @@ struct DirectionScore {
 impl DirectionScore {
     /// Returns `None` if the column can't be the one.
     fn rate(column: &Column, has_negative_amounts: bool) -> Option<Self> {
-        let values = column.seen.values();
+        let values = column.stats.distinct_values();
         let is_titled = column.is_direction();
 
         // `-` without `+` is a blank, and `C` alone may be "cleared".
@@ -166,24 +173,26 @@ impl DirectionScore {
             values
                 .iter()
                 .filter(|value| dash_counts || *value != "-")
-                .filter(|value| Way::of_column(value) == Some(direction))
+                .filter(|value| Direction::from_column_value(value) == Some(direction))
                 .count()
         };
-        let outgoing = count(Way::Out);
-        let incoming = count(Way::In);
+        let outgoing = count(Direction::Out);
+        let incoming = count(Direction::In);
         let has_both_directions = outgoing > 0 && incoming > 0;
         let is_meaningful = is_titled
             || has_both_directions
             || values.iter().any(|value| value.chars().count() > 1);
-        let field = column.name.as_ref().map(|name| name.as_str());
+        let field = column.field.as_ref().map(|name| name.as_str());
         let is_text = matches!(field, Some("description" | "counterparty"));
         if outgoing + incoming == 0 || !is_meaningful || is_text {
             return None;
         }
 
         // A word such as `Credit` in every row may be the type of the card.
-        let are_markers = values.iter().all(|value| Way::of(value).is_some());
-        let marks_some_rows = column.seen.blank > 0 && are_markers;
+        let are_markers = values
+            .iter()
+            .all(|value| Direction::from_marker(value).is_some());
+        let marks_some_rows = column.stats.blank > 0 && are_markers;
         let is_certain =
             outgoing + incoming == values.len() && (is_titled || outgoing > 0 || marks_some_rows);
 
@@ -205,79 +214,82 @@ impl Table<'_> {
     /// date and identify a row. Fails if a column that the map names is missing.
     pub(super) fn assign_columns(&mut self) -> Result<(), ImportError> {
         self.assign_fields()?;
-        if let Some(money) = &self.money {
-            money.are_decimals(&mut self.columns);
+        if let Some(money) = &self.amount_reader {
+            money.mark_amount_columns(&mut self.columns);
         }
         self.columns
-            .agree(&mut self.map, &self.sample, &mut self.unsure);
+            .decide_formats(&mut self.map, &self.sample, &mut self.unsure);
 
-        self.when = match self.schema {
+        self.date_column = match self.schema {
             // Named records need no date.
             Some(schema) if !schema.key.is_empty() => None,
-            Some(_) => DAYS.iter().find_map(|field| self.columns.of(field)),
+            Some(_) => DATE_FIELDS
+                .iter()
+                .find_map(|field| self.columns.index_of(field)),
             None => self
                 .columns
                 .iter()
-                .position(|column| column.seen.are_days()),
+                .position(|column| column.stats.are_dates()),
         };
-        if self.money.is_some() {
-            self.states = (0..self.columns.len())
+        if self.amount_reader.is_some() {
+            self.status_columns = (0..self.columns.len())
                 .filter(|index| self.is_status_column(*index))
                 .collect();
         }
-        self.told_by = self.find_identifying_columns();
+        self.identifying_columns = self.find_identifying_columns();
         Ok(())
     }
 
     fn assign_fields(&mut self) -> Result<(), ImportError> {
-        self.columns.follow(&self.map, self.schema)?;
+        self.columns.apply_map(&self.map, self.schema)?;
         if let Some(schema) = self.schema {
-            self.columns.name_known(schema, &self.map);
-            if is_money(schema) {
+            self.columns.assign_by_titles(schema, &self.map);
+            if is_payment_schema(schema) {
                 self.find_payment_columns(schema)?;
-            } else if schema.key.is_empty() && !self.columns.have_days() {
-                self.columns.infer(schema, "date", Seen::are_days);
+            } else if schema.key.is_empty() && !self.columns.have_date_field() {
+                self.columns
+                    .assign_if_unique(schema, "date", CellStats::are_dates);
             }
             if schema.kind.as_str() == "consumption" {
                 self.find_meter(schema);
             }
         }
 
-        self.columns.name_rest(self.schema, &self.map);
+        self.columns.assign_remaining(self.schema, &self.map);
         Ok(())
     }
 
     /// Whether a column says if a payment is booked, pending or cancelled.
     fn is_status_column(&self, index: usize) -> bool {
         let column = &self.columns[index];
-        let is_text = PAYMENT_TEXTS
+        let is_text = PAYMENT_TEXT_FIELDS
             .iter()
             .chain(&["category", "date"])
-            .any(|field| self.columns.of(field) == Some(index));
+            .any(|field| self.columns.index_of(field) == Some(index));
         let is_status =
-            |value: &String| WORDS.cells.is_undone(value) || WORDS.cells.is_pending(value);
-        let has_status = column.seen.values().iter().any(is_status);
-        WORDS.columns.state.contains(&column.plain) || (has_status && !is_text)
+            |value: &String| WORDS.cells.is_cancelled(value) || WORDS.cells.is_pending(value);
+        let has_status = column.stats.distinct_values().iter().any(is_status);
+        WORDS.columns.state.contains(&column.plain_title) || (has_status && !is_text)
     }
 
     fn find_identifying_columns(&self) -> Vec<usize> {
         let indices_of = |fields: &[&str]| -> Vec<usize> {
             fields
                 .iter()
-                .filter_map(|field| self.columns.of(field))
+                .filter_map(|field| self.columns.index_of(field))
                 .collect()
         };
-        match (&self.money, self.schema) {
+        match (&self.amount_reader, self.schema) {
             (Some(_), _) => {
-                let texts = indices_of(&PAYMENT_TEXTS);
+                let texts = indices_of(&PAYMENT_TEXT_FIELDS);
                 if texts.is_empty() {
-                    self.columns.longest_text().into_iter().collect()
+                    self.columns.find_longest_text().into_iter().collect()
                 } else {
                     texts
                 }
             }
             (None, Some(schema)) if schema.kind.as_str() == "consumption" => {
-                indices_of(&READING_TOLD_BY)
+                indices_of(&READING_KEY_FIELDS)
             }
             (None, _) => Vec::new(),
         }
@@ -291,13 +303,22 @@ impl Table<'_> {
         };
 
         let mut ways = Vec::new();
-        if let Amounts::Together { way, .. } = &mut amounts {
+        if let AmountColumns::Single { direction: way, .. } = &mut amounts {
             *way = self.find_direction()?;
-            ways = way.map(|way| self.ways_of(way)).unwrap_or_default();
+            ways = way
+                .map(|way| self.classify_direction_values(way))
+                .unwrap_or_default();
         }
 
-        let fee = self.columns.of("fee").filter(|fee| !amounts.takes(*fee));
-        self.money = Some(Money { amounts, fee, ways });
+        let fee = self
+            .columns
+            .index_of("fee")
+            .filter(|fee| !amounts.includes(*fee));
+        self.amount_reader = Some(AmountReader {
+            columns: amounts,
+            fee,
+            directions: ways,
+        });
         self.find_payee(schema, amounts);
         self.find_currency(schema);
         Ok(())
@@ -305,23 +326,23 @@ impl Table<'_> {
 
     /// Marks these topics as unsure if the map does not answer them and some column could be the
     /// answer.
-    pub(super) fn ask_columns(&mut self, topics: &[Topic]) {
+    pub(super) fn ask_for_columns(&mut self, topics: &[Topic]) {
         for topic in topics {
             let may_answer = |(index, column): (usize, &Column)| match topic {
-                _ if self.takes(index) => false,
+                _ if self.is_consumed(index) => false,
                 Topic::Credit => {
-                    column.seen.are_figures()
+                    column.stats.are_mostly_numbers()
                         && column
-                            .name
+                            .field
                             .as_ref()
                             .is_none_or(|name| name.as_str() != "balance")
                 }
                 _ => {
-                    (1..=4).contains(&column.seen.values().len())
-                        && !column.seen.fit(Type::Date)
-                        && !column.seen.may_be_money()
-                        && !column.seen.are_currencies()
-                        && column.seen.values().len() < column.seen.filled
+                    (1..=4).contains(&column.stats.distinct_values().len())
+                        && !column.stats.fits_type(Type::Date)
+                        && !column.stats.may_be_money()
+                        && !column.stats.are_currencies()
+                        && column.stats.distinct_values().len() < column.stats.filled
                 }
             };
             if self.map.column(&topic.key()).is_none()
@@ -333,17 +354,17 @@ impl Table<'_> {
     }
 
     /// The columns that have no field yet and qualify.
-    fn free(&self, qualifies: impl Fn(&Column) -> bool) -> Vec<usize> {
+    fn unassigned_columns(&self, qualifies: impl Fn(&Column) -> bool) -> Vec<usize> {
         let all = self.columns.iter().enumerate();
-        all.filter(|(_, column)| column.name.is_none() && qualifies(column))
+        all.filter(|(_, column)| column.field.is_none() && qualifies(column))
             .map(|(index, _)| index)
             .collect()
     }
 
     /// The index of the column that the map names for a field. Fails if the table lacks it.
-    fn mapped(&self, field: &str) -> Result<Option<usize>, ImportError> {
+    fn mapped_column(&self, field: &str) -> Result<Option<usize>, ImportError> {
         match self.map.column(field) {
-            Some(column) if self.map.has_column(field) => self.columns.mapped(column).map(Some),
+            Some(column) if self.map.has_column(field) => self.columns.resolve(column).map(Some),
             _ => Ok(None),
         }
     }
@@ -351,13 +372,13 @@ impl Table<'_> {
     /// Finds the date column. Statements without titles have the booking date before the value
     /// date.
     fn find_date(&mut self, schema: &Schema) {
-        if self.columns.have_days() {
+        if self.columns.have_date_field() {
             return;
         }
 
-        let days = self.free(|column| column.seen.are_days());
-        let likely = self.free(|column| column.seen.fit(Type::Date));
-        let titled = self.columns.titled_as(schema, "date");
+        let days = self.unassigned_columns(|column| column.stats.are_dates());
+        let likely = self.unassigned_columns(|column| column.stats.fits_type(Type::Date));
+        let titled = self.columns.find_by_field_title(schema, "date");
         let is_sure = match days.len() {
             0 => titled.is_some(),
             1 => true,
@@ -372,57 +393,64 @@ impl Table<'_> {
     }
 
     /// Finds the amount columns by the map, else by their titles, else by their cells.
-    fn find_amounts(&mut self, schema: &Schema) -> Result<Option<Amounts>, ImportError> {
-        let titled = self.columns.of("amount");
-        let debit = self.mapped("debit")?;
-        let credit = self.mapped("credit")?;
+    fn find_amounts(&mut self, schema: &Schema) -> Result<Option<AmountColumns>, ImportError> {
+        let titled = self.columns.index_of("amount");
+        let debit = self.mapped_column("debit")?;
+        let credit = self.mapped_column("credit")?;
         let by_map = match (debit, credit) {
             (None, None) => self
-                .mapped("amount")?
-                .map(|amount| Amounts::Together { amount, way: None }),
-            _ => Some(Amounts::Apart {
-                debit: debit.or(self.mapped("amount")?),
+                .mapped_column("amount")?
+                .map(|amount| AmountColumns::Single {
+                    amount,
+                    direction: None,
+                }),
+            _ => Some(AmountColumns::Split {
+                debit: debit.or(self.mapped_column("amount")?),
                 credit,
             }),
         };
 
-        if let (Some(Amounts::Apart { .. }), Some(titled)) = (by_map, titled) {
-            self.columns[titled].name = None;
+        if let (Some(AmountColumns::Split { .. }), Some(titled)) = (by_map, titled) {
+            self.columns[titled].field = None;
             self.columns[titled].is_amount = false;
             self.map.set_column("amount", None);
         }
 
         let find_numeric = |names: &[String]| {
             let fits = |index: &usize| {
-                self.columns[*index].seen.filled == 0
-                    || self.columns[*index].seen.fit(Type::Decimal)
+                self.columns[*index].stats.filled == 0
+                    || self.columns[*index].stats.fits_type(Type::Decimal)
             };
-            self.columns.named(names).filter(fits)
+            self.columns.find_unassigned(names).filter(fits)
         };
         let by_titles = match (
             titled,
             find_numeric(&WORDS.columns.debit),
             find_numeric(&WORDS.columns.credit),
         ) {
-            (Some(amount), ..) => Some(Amounts::Together { amount, way: None }),
+            (Some(amount), ..) => Some(AmountColumns::Single {
+                amount,
+                direction: None,
+            }),
             (None, None, None) => None,
-            (None, debit, credit) => Some(Amounts::Apart { debit, credit }),
+            (None, debit, credit) => Some(AmountColumns::Split { debit, credit }),
         };
 
         let amounts = match (by_map, by_titles) {
-            (None, Some(amounts)) => Some(self.checked(amounts)),
+            (None, Some(amounts)) => Some(self.check_titled_amounts(amounts)),
             (Some(amounts), _) => {
-                if let Some((confirmed, balance)) = proven(&self.columns, &self.sample)
+                if let Some((confirmed, balance)) =
+                    find_by_running_balance(&self.columns, &self.sample)
                     && confirmed == amounts
                 {
                     self.columns.assign(balance, schema, "balance");
                 }
                 Some(amounts)
             }
-            (None, None) => self.by_cells(schema),
+            (None, None) => self.find_amounts_by_cells(schema),
         };
 
-        if let Some(Amounts::Together { amount, .. }) = amounts {
+        if let Some(AmountColumns::Single { amount, .. }) = amounts {
             self.columns.assign(amount, schema, "amount");
         }
         Ok(amounts)
@@ -430,22 +458,24 @@ impl Table<'_> {
 
     /// Checks the amount columns that the titles name. They are unsure if another column competes
     /// or holds the other amounts.
-    fn checked(&mut self, amounts: Amounts) -> Amounts {
+    fn check_titled_amounts(&mut self, amounts: AmountColumns) -> AmountColumns {
         let columns = &self.columns;
         let rows = &self.sample[..];
-        let mut others = self.free(|column| column.seen.are_figures());
-        others.retain(|index| !amounts.takes(*index));
+        let mut others = self.unassigned_columns(|column| column.stats.are_mostly_numbers());
+        others.retain(|index| !amounts.includes(*index));
         let find_complement = |own: usize| {
             let holds_money = |other: &usize| {
-                columns[*other].seen.may_be_money()
-                    && !columns[*other].has_word(&WORDS.cells.balance)
+                columns[*other].stats.may_be_money()
+                    && !columns[*other].title_has_word(&WORDS.cells.balance)
             };
-            let has_amounts =
-                |other: &usize| rows.iter().any(|row| size(columns, row, *other).is_some());
+            let has_amounts = |other: &usize| {
+                rows.iter()
+                    .any(|row| non_zero_magnitude(columns, row, *other).is_some())
+            };
             let never_overlaps = |other: &usize| {
                 rows.iter().all(|row| {
-                    size(columns, row, own)
-                        .and(size(columns, row, *other))
+                    non_zero_magnitude(columns, row, own)
+                        .and(non_zero_magnitude(columns, row, *other))
                         .is_none()
                 })
             };
@@ -459,30 +489,30 @@ impl Table<'_> {
         };
 
         let pair = match amounts {
-            Amounts::Together { amount: debit, .. }
-            | Amounts::Apart {
+            AmountColumns::Single { amount: debit, .. }
+            | AmountColumns::Split {
                 debit: Some(debit),
                 credit: None,
             } => find_complement(debit).map(|credit| (debit, credit)),
-            Amounts::Apart {
+            AmountColumns::Split {
                 debit: None,
                 credit: Some(credit),
             } => find_complement(credit).map(|debit| (debit, credit)),
-            Amounts::Apart { .. } => None,
+            AmountColumns::Split { .. } => None,
         };
 
         if let Some((debit, credit)) = pair {
-            if let Amounts::Together { amount, .. } = amounts {
-                self.columns[amount].name = None;
+            if let AmountColumns::Single { amount, .. } = amounts {
+                self.columns[amount].field = None;
             }
             self.unsure.extend([Topic::Amount, Topic::Credit]);
-            return Amounts::Apart {
+            return AmountColumns::Split {
                 debit: Some(debit),
                 credit: Some(credit),
             };
         }
 
-        let Amounts::Together { amount, .. } = amounts else {
+        let AmountColumns::Single { amount, .. } = amounts else {
             return amounts;
         };
 
@@ -490,15 +520,15 @@ impl Table<'_> {
         // one by the fee.
         let competes = |other: &usize| {
             let differs = |row: &StringRecord| {
-                size(columns, row, *other)
-                    .is_some_and(|other| Some(other) != size(columns, row, amount))
+                non_zero_magnitude(columns, row, *other)
+                    .is_some_and(|other| Some(other) != non_zero_magnitude(columns, row, amount))
             };
-            columns[*other].has_word(&WORDS.columns.amount) && rows.iter().any(differs)
+            columns[*other].title_has_word(&WORDS.columns.amount) && rows.iter().any(differs)
         };
-        let is_net = columns[amount].is_net() && columns.of("fee").is_some();
+        let is_net = columns[amount].is_net() && columns.index_of("fee").is_some();
         if !is_net
             && others.iter().any(competes)
-            && proven(columns, rows).is_none_or(|(proven, _)| proven != amounts)
+            && find_by_running_balance(columns, rows).is_none_or(|(proven, _)| proven != amounts)
         {
             self.unsure.insert(Topic::Amount);
         }
@@ -506,10 +536,10 @@ impl Table<'_> {
     }
 
     /// The amounts of a table whose titles do not name them.
-    fn by_cells(&mut self, schema: &Schema) -> Option<Amounts> {
-        if let Some((amounts, balance)) = proven(&self.columns, &self.sample) {
+    fn find_amounts_by_cells(&mut self, schema: &Schema) -> Option<AmountColumns> {
+        if let Some((amounts, balance)) = find_by_running_balance(&self.columns, &self.sample) {
             self.columns.assign(balance, schema, "balance");
-            if matches!(amounts, Amounts::Apart { .. }) {
+            if matches!(amounts, AmountColumns::Split { .. }) {
                 // A card's balance would prove the two columns in the opposite roles.
                 self.unsure.extend([Topic::Amount, Topic::Credit]);
             }
@@ -518,30 +548,35 @@ impl Table<'_> {
 
         let columns = &self.columns;
         let rows = &self.sample[..];
-        let numbers = self.free(|column| column.seen.are_figures());
-        let money = self.free(|column| column.seen.are_figures() && column.seen.may_be_money());
+        let numbers = self.unassigned_columns(|column| column.stats.are_mostly_numbers());
+        let money = self.unassigned_columns(|column| {
+            column.stats.are_mostly_numbers() && column.stats.may_be_money()
+        });
         let likely = if money.is_empty() { &numbers } else { &money };
         let likely = &likely[..likely.len().min(PROOF_COLUMNS_MAX)];
         let has_minus = |index: &&usize| {
             rows.iter()
-                .any(|row| number(columns, row, **index).is_some_and(Decimal::is_negative))
+                .any(|row| parse_number(columns, row, **index).is_some_and(Decimal::is_negative))
         };
 
         let Some(&amount) = likely.iter().find(has_minus).or(likely.first()) else {
             // A statement without payments has no cells that could confirm a title.
-            return columns
-                .titled_as(schema, "amount")
-                .map(|amount| Amounts::Together { amount, way: None });
+            return columns.find_by_field_title(schema, "amount").map(|amount| {
+                AmountColumns::Single {
+                    amount,
+                    direction: None,
+                }
+            });
         };
 
         let other = likely
             .iter()
             .copied()
-            .find(|other| take_turns(columns, rows, amount, *other));
+            .find(|other| are_alternating(columns, rows, amount, *other));
         if let Some(other) = other {
             let count = |index: usize| {
                 rows.iter()
-                    .filter_map(|row| size(columns, row, index))
+                    .filter_map(|row| non_zero_magnitude(columns, row, index))
                     .count()
             };
             let is_debit = has_minus(&&amount) || count(amount) >= count(other);
@@ -551,7 +586,7 @@ impl Table<'_> {
                 (other, amount)
             };
             self.unsure.extend([Topic::Amount, Topic::Credit]);
-            return Some(Amounts::Apart {
+            return Some(AmountColumns::Split {
                 debit: Some(debit),
                 credit: Some(credit),
             });
@@ -560,20 +595,23 @@ impl Table<'_> {
         if likely.len() > 1 || (numbers.len() > 1 && !has_minus(&&amount)) {
             self.unsure.insert(Topic::Amount);
         }
-        Some(Amounts::Together { amount, way: None })
+        Some(AmountColumns::Single {
+            amount,
+            direction: None,
+        })
     }
 
     /// Finds the direction column by its values, whatever its title.
     fn find_direction(&mut self) -> Result<Option<usize>, ImportError> {
         if self.map.column("direction").is_some() || self.map.signs.is_some() {
-            return self.mapped("direction");
+            return self.mapped_column("direction");
         }
 
         let columns = &self.columns;
-        let amount = columns.of("amount");
+        let amount = columns.index_of("amount");
         let is_signed = |row: &StringRecord| {
             amount
-                .and_then(|amount| number(columns, row, amount))
+                .and_then(|amount| parse_number(columns, row, amount))
                 .is_some_and(Decimal::is_negative)
         };
         let has_negative_amounts = self.sample.iter().any(is_signed);
@@ -601,25 +639,25 @@ impl Table<'_> {
 
     /// Returns the direction of each value of the direction column, and adds the values to the
     /// map's lists.
-    fn ways_of(&mut self, index: usize) -> Vec<(String, Way)> {
-        let values = self.columns[index].seen.values();
+    fn classify_direction_values(&mut self, index: usize) -> Vec<(String, Direction)> {
+        let values = self.columns[index].stats.distinct_values();
         let is_listed = |list: &Option<Vec<String>>, value: &str| {
             list.iter()
                 .flatten()
                 .any(|listed| listed.trim().to_lowercase() == value.to_lowercase())
         };
         let direction_of = |value: &str| match (&self.map.out, &self.map.r#in) {
-            (out, _) if is_listed(out, value) => Some(Way::Out),
-            (_, incoming) if is_listed(incoming, value) => Some(Way::In),
-            (Some(_), None) => Some(Way::In),
-            (None, Some(_)) => Some(Way::Out),
-            _ => Way::of_column(value),
+            (out, _) if is_listed(out, value) => Some(Direction::Out),
+            (_, incoming) if is_listed(incoming, value) => Some(Direction::In),
+            (Some(_), None) => Some(Direction::In),
+            (None, Some(_)) => Some(Direction::Out),
+            _ => Direction::from_column_value(value),
         };
         let directions: Vec<_> = values
             .iter()
             .map(|value| (value.clone(), direction_of(value)))
             .collect();
-        if values.is_empty() && self.columns[index].seen.filled > 0 {
+        if values.is_empty() && self.columns[index].stats.filled > 0 {
             self.unsure.insert(Topic::Direction);
         }
 
@@ -629,17 +667,19 @@ impl Table<'_> {
             && directions.len() > 1
             && directions
                 .iter()
-                .all(|(_, direction)| *direction == Some(Way::In));
+                .all(|(_, direction)| *direction == Some(Direction::In));
         if is_unused || directions.iter().any(|(_, direction)| direction.is_none()) {
             self.unsure.insert(Topic::Out);
         }
 
         let directions: Vec<_> = directions
             .into_iter()
-            .map(|(value, direction)| (value, direction.unwrap_or(Way::Out)))
+            .map(|(value, direction)| (value, direction.unwrap_or(Direction::Out)))
             .collect();
-        for (list, list_direction) in [(&mut self.map.out, Way::Out), (&mut self.map.r#in, Way::In)]
-        {
+        for (list, list_direction) in [
+            (&mut self.map.out, Direction::Out),
+            (&mut self.map.r#in, Direction::In),
+        ] {
             let new = directions.iter().filter(|(value, direction)| {
                 *direction == list_direction && !is_listed(list, value)
             });
@@ -650,18 +690,18 @@ impl Table<'_> {
     }
 
     /// Finds the column that names the other party, or else one that describes the payment.
-    fn find_payee(&mut self, schema: &Schema, amounts: Amounts) {
+    fn find_payee(&mut self, schema: &Schema, amounts: AmountColumns) {
         let way = match amounts {
-            Amounts::Together { way, .. } => way,
-            Amounts::Apart { .. } => None,
+            AmountColumns::Single { direction: way, .. } => way,
+            AmountColumns::Split { .. } => None,
         };
-        let mut texts = self.free(|column| column.seen.are_texts());
-        texts.retain(|index| ![way, self.identifier].contains(&Some(*index)));
+        let mut texts = self.unassigned_columns(|column| column.stats.are_texts());
+        texts.retain(|index| ![way, self.identifier_column].contains(&Some(*index)));
         let columns = &self.columns;
         let is_filled = |field: &str| {
             columns
-                .of(field)
-                .is_some_and(|index| columns[index].seen.filled > 0)
+                .index_of(field)
+                .is_some_and(|index| columns[index].stats.filled > 0)
         };
 
         let titled = texts.iter().copied().find(|index| {
@@ -669,28 +709,28 @@ impl Table<'_> {
             // A name that is the same in every row, or comes next to a payee column, is the account
             // holder's.
             let has_own_title = columns
-                .of("counterparty")
-                .is_some_and(|own| columns[own].plain != "counterparty");
-            let is_holder = has_own_title || column.seen.is_constant() && is_filled("description");
-            let is_payee = column.has_word(&WORDS.columns.payee)
-                && !column.has_word(&WORDS.columns.not_a_name);
-            (is_payee || WORDS.columns.name.contains(&column.plain) && !is_holder)
-                && !column.seen.are_accounts()
+                .index_of("counterparty")
+                .is_some_and(|own| columns[own].plain_title != "counterparty");
+            let is_holder = has_own_title || column.stats.is_constant() && is_filled("description");
+            let is_payee = column.title_has_word(&WORDS.columns.payee)
+                && !column.title_has_word(&WORDS.columns.not_a_name);
+            (is_payee || WORDS.columns.name.contains(&column.plain_title) && !is_holder)
+                && !column.stats.are_accounts()
         });
 
         if let Some(titled) = titled
             && self.map.column("counterparty").is_none()
             && !is_filled("counterparty")
         {
-            if let Some(empty) = self.columns.of("counterparty") {
-                self.columns[empty].name = None;
+            if let Some(empty) = self.columns.index_of("counterparty") {
+                self.columns[empty].field = None;
             }
             self.columns.assign(titled, schema, "counterparty");
         }
 
-        let has_text = PAYMENT_TEXTS
+        let has_text = PAYMENT_TEXT_FIELDS
             .iter()
-            .any(|field| self.columns.of(field).is_some());
+            .any(|field| self.columns.index_of(field).is_some());
         if self.map.column("counterparty").is_some()
             || self.map.has_column("description")
             || self.hints.about.is_some()
@@ -700,16 +740,16 @@ impl Table<'_> {
 
         // A description that never changes describes the account.
         let column = |index: &usize| &self.columns[*index];
-        let is_description_constant = self.columns.of("counterparty").is_none()
+        let is_description_constant = self.columns.index_of("counterparty").is_none()
             && self
                 .columns
-                .of("description")
-                .is_some_and(|own| column(&own).seen.is_constant());
+                .index_of("description")
+                .is_some_and(|own| column(&own).stats.is_constant());
         let varying = texts
             .iter()
             .copied()
-            .filter(|index| is_description_constant && !column(index).seen.is_constant());
-        if let Some(longest) = varying.max_by_key(|index| column(index).seen.letters) {
+            .filter(|index| is_description_constant && !column(index).stats.is_constant());
+        if let Some(longest) = varying.max_by_key(|index| column(index).stats.total_bytes) {
             self.columns.assign(longest, schema, "counterparty");
             self.unsure.insert(Topic::Counterparty);
         }
@@ -719,8 +759,8 @@ impl Table<'_> {
 
         let rank = |index: &usize| {
             (
-                self.columns[*index].seen.values().len() != 1,
-                self.columns[*index].seen.letters,
+                self.columns[*index].stats.distinct_values().len() != 1,
+                self.columns[*index].stats.total_bytes,
             )
         };
         if let Some(longest) = texts.iter().copied().max_by_key(rank) {
@@ -738,12 +778,15 @@ impl Table<'_> {
             return;
         }
 
-        let others = self.free(|column| column.seen.are_currencies());
-        let values = |index: usize| self.columns[index].seen.values();
-        let own = self.columns.of("currency").or(others.first().copied());
+        let others = self.unassigned_columns(|column| column.stats.are_currencies());
+        let values = |index: usize| self.columns[index].stats.distinct_values();
+        let own = self
+            .columns
+            .index_of("currency")
+            .or(others.first().copied());
         let differs = |other: &usize| own.is_some_and(|own| values(own) != values(*other));
         let is_constant = |index: &usize| values(*index).len() == 1;
-        let is_titled = self.columns.of("currency").is_some();
+        let is_titled = self.columns.index_of("currency").is_some();
 
         // A titled currency belongs to the titled amount, which may not be the one that is taken.
         let is_amount_in_doubt = self.unsure.contains(&Topic::Amount) || self.map.has_amounts();
@@ -752,7 +795,7 @@ impl Table<'_> {
         let follows_amount = |index: &usize| {
             index
                 .checked_sub(1)
-                .is_some_and(|before| self.takes(before))
+                .is_some_and(|before| self.is_consumed(before))
         };
         let guess = if is_unsure {
             candidates()
@@ -763,8 +806,8 @@ impl Table<'_> {
             own
         };
 
-        if let Some(titled) = self.columns.of("currency") {
-            self.columns[titled].name = None;
+        if let Some(titled) = self.columns.index_of("currency") {
+            self.columns[titled].field = None;
         }
         if let Some(guess) = guess {
             self.columns.assign(guess, schema, "currency");

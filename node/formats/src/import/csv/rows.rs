@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use csv::{ReaderBuilder, StringRecord};
 
-use super::super::{Position, Reason, limits::UNCLOSED_QUOTES_MAX};
+use crate::import::{Position, Reason, limits::UNCLOSED_QUOTES_MAX};
 
 /// The cell separators, most reliable first. A comma may also be a decimal separator.
 pub(super) const SEPARATORS: [char; 4] = [';', '\t', '|', ','];
@@ -14,7 +14,7 @@ const ROW_BYTES: usize = 256;
 const ROW_CELLS: usize = 16;
 
 /// Normalises line ends to `\n`, so that a file has the same lines and values on every system.
-pub(super) fn with_plain_line_ends(text: &str) -> Cow<'_, str> {
+pub(super) fn normalise_line_ends(text: &str) -> Cow<'_, str> {
     if !text.contains('\r') {
         return Cow::Borrowed(text);
     }
@@ -33,7 +33,7 @@ pub(super) fn with_plain_line_ends(text: &str) -> Cow<'_, str> {
 }
 
 /// How many cells there are, without the blank ones at the end.
-pub(super) fn filled(cells: &StringRecord) -> usize {
+pub(super) fn filled_width(cells: &StringRecord) -> usize {
     cells
         .iter()
         .enumerate()
@@ -52,7 +52,7 @@ pub(super) struct Row {
 }
 
 impl Row {
-    pub(super) const fn place(&self) -> Position {
+    pub(super) const fn position(&self) -> Position {
         Position::Line(self.line)
     }
 }
@@ -75,7 +75,7 @@ pub(super) struct Rows<'t> {
 impl<'t> Rows<'t> {
     pub(super) fn new(text: &'t str, separator: char) -> Self {
         Self {
-            reader: reader(text, separator),
+            reader: new_reader(text, separator),
             text,
             separator,
             start: 0,
@@ -90,7 +90,7 @@ impl<'t> Rows<'t> {
     }
 }
 
-fn reader(text: &str, separator: char) -> csv::Reader<&[u8]> {
+fn new_reader(text: &str, separator: char) -> csv::Reader<&[u8]> {
     let separator = u8::try_from(separator).expect("separators are ASCII");
     ReaderBuilder::new()
         .has_headers(false)
@@ -143,7 +143,7 @@ impl Iterator for Rows<'_> {
 
         self.start = start + blank.len() + first_line_length + 1;
         self.start_line = line + 1;
-        self.reader = reader(&self.text[self.start..], self.separator);
+        self.reader = new_reader(&self.text[self.start..], self.separator);
         self.restarts += 1;
         Some(Row {
             cells,

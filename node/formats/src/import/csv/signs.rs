@@ -6,32 +6,32 @@
 use super::{
     balance,
     balance::Verdict,
-    drafts::{Reading, RowDrafts, Signs},
+    drafts::{AmountRules, RowDrafts, SignConvention},
     map::{Credits, Fee, Sign, Topic, Unit},
-    money::{Amounts, is_zero, magnitude},
+    money::{AmountColumns, is_zero, magnitude},
     table::Table,
 };
 use crate::import::{
-    Collected, Position, Reason,
+    Collector, Position, Reason,
     cell_parsing::Amount,
-    text_of,
-    words::{WORDS, Way},
+    field_text,
+    vocabulary::{Direction, WORDS},
 };
 
 /// How many amounts have each sign. Zeros are not counted.
 #[derive(Clone, Copy, Default)]
-struct Count {
+struct SignCount {
     plus: usize,
     minus: usize,
 }
 
-impl Count {
+impl SignCount {
     fn add(&mut self, amount: Amount) {
         self.plus += usize::from(!amount.is_negative);
         self.minus += usize::from(amount.is_negative);
     }
 
-    const fn all(self) -> usize {
+    const fn total(self) -> usize {
         self.plus + self.minus
     }
 }
@@ -39,29 +39,30 @@ impl Count {
 /// What the rows of a table say about its signs.
 #[derive(Default)]
 struct Evidence {
-    out: Count,
-    into: Count,
+    outgoing: SignCount,
+    incoming: SignCount,
     /// The amounts without a direction.
-    bare: Count,
+    unmarked: SignCount,
     /// Those of them that repay a card, zeros included.
-    repayments: Count,
+    repayments: SignCount,
 }
 
 impl Evidence {
-    fn of(drafts: &RowDrafts) -> Self {
+    fn gather(drafts: &RowDrafts) -> Self {
         let mut evidence = Self::default();
         for (amount, text) in drafts
             .iter()
-            .filter_map(|draft| Some((draft.paid?.amount, draft.told_by)))
+            .filter_map(|draft| Some((draft.raw_amount?.amount, draft.identifying_text)))
         {
-            if amount.way.is_none() && text.is_some_and(|text| WORDS.cells.is_repayment(text)) {
+            if amount.direction.is_none() && text.is_some_and(|text| WORDS.cells.is_repayment(text))
+            {
                 evidence.repayments.add(amount);
             }
-            match amount.way {
-                _ if is_zero(amount.size) => {}
-                Some(Way::Out) => evidence.out.add(amount),
-                Some(Way::In) => evidence.into.add(amount),
-                None => evidence.bare.add(amount),
+            match amount.direction {
+                _ if is_zero(amount.magnitude) => {}
+                Some(Direction::Out) => evidence.outgoing.add(amount),
+                Some(Direction::In) => evidence.incoming.add(amount),
+                None => evidence.unmarked.add(amount),
             }
         }
         evidence
@@ -70,32 +71,33 @@ impl Evidence {
     /// Whether money out prevails. Most rows of an account are money out, but a card with as many
     /// of each sign may write them either way.
     fn leans_out(&self, is_card: bool) -> bool {
-        let spent = (self.out.all() + self.bare.minus).saturating_sub(self.repayments.minus);
-        spent > 0 && spent >= self.into.all() + self.bare.plus + usize::from(is_card)
+        let spent =
+            (self.outgoing.total() + self.unmarked.minus).saturating_sub(self.repayments.minus);
+        spent > 0 && spent >= self.incoming.total() + self.unmarked.plus + usize::from(is_card)
     }
 }
 
 impl Table<'_> {
     /// Gives each draft its amount. Returns the table's whole shape, of which `layout` is the first
     /// part.
-    pub(super) fn settle_amounts(
+    pub(super) fn decide_amounts(
         &mut self,
         drafts: &mut RowDrafts,
         layout: &str,
-        collected: &mut Collected,
+        collected: &mut Collector,
     ) -> String {
-        let Some(amounts) = self.money.as_ref().map(|money| money.amounts) else {
+        let Some(amounts) = self.amount_reader.as_ref().map(|money| money.columns) else {
             return layout.to_owned();
         };
-        let is_split = matches!(amounts, Amounts::Apart { .. });
-        let evidence = Evidence::of(drafts);
+        let is_split = matches!(amounts, AmountColumns::Split { .. });
+        let evidence = Evidence::gather(drafts);
         let Evidence {
-            out: outgoing,
-            into: incoming,
-            bare: unmarked,
+            outgoing,
+            incoming,
+            unmarked,
             ..
         } = evidence;
-        let has_directions = outgoing.all() + incoming.all() > 0;
+        let has_directions = outgoing.total() + incoming.total() > 0;
         let has_words = !is_split && has_directions;
 
         let prevailing_sign = if evidence.leans_out(self.is_card()) {
@@ -105,7 +107,7 @@ impl Table<'_> {
         };
         let shape = format!("{layout}/{prevailing_sign}");
         let earlier = match self.hints.maps {
-            Some(maps) if self.is_remembered => maps.of(&shape),
+            Some(maps) if self.is_remembered => maps.get(&shape),
             _ => None,
         };
         if self.is_remembered && earlier.is_none() && !self.columns.have_titles() {
@@ -113,22 +115,22 @@ impl Table<'_> {
                 .extend([Topic::Date, Topic::Counterparty, Topic::Amount]);
         }
 
-        let mut signs = Signs::default();
+        let mut signs = SignConvention::default();
         if is_split {
             signs.out_has_minus = outgoing.minus > outgoing.plus;
             if incoming.minus > 0 && incoming.minus >= incoming.plus {
                 let credits =
-                    self.answer(Topic::Credits, |map| &mut map.credits, Credits::Received);
+                    self.answer_or_guess(Topic::Credits, |map| &mut map.credits, Credits::Received);
                 signs.in_has_minus = credits == Credits::Received;
             }
         } else if has_words {
             signs.out_has_minus = outgoing.minus > 0 && outgoing.minus >= outgoing.plus;
             signs.in_has_minus = !signs.out_has_minus && incoming.minus > incoming.plus;
             // Some card statements mark only money in.
-            signs.is_turned = outgoing.all() == 0 && unmarked.minus <= unmarked.plus;
-        } else if unmarked.all() > 0 {
+            signs.plus_is_out = outgoing.total() == 0 && unmarked.minus <= unmarked.plus;
+        } else if unmarked.total() > 0 {
             self.map.signs = self.map.signs.or_else(|| earlier?.signs);
-            signs.is_turned = self.decide_unmarked_sign(&evidence, layout) == Sign::PlusIsOut;
+            signs.plus_is_out = self.decide_unmarked_sign(&evidence, layout) == Sign::PlusIsOut;
         }
 
         // If the direction words only repeat the signs, a reversal already has the right sign and
@@ -136,7 +138,7 @@ impl Table<'_> {
         if has_directions && (is_split || !signs.out_has_minus) {
             for draft in drafts.iter() {
                 if draft
-                    .paid
+                    .raw_amount
                     .is_some_and(|paid| signs.is_reversal(paid.amount))
                 {
                     collected.skip(Position::Line(draft.line), Reason::Reversal {});
@@ -147,21 +149,21 @@ impl Table<'_> {
         let payer = self
             .columns
             .iter()
-            .find(|column| WORDS.columns.payer.contains(&column.plain));
-        let payer = payer.and_then(|column| column.name.clone());
-        drafts.reading = Reading {
+            .find(|column| WORDS.columns.payer.contains(&column.plain_title));
+        let payer = payer.and_then(|column| column.field.clone());
+        drafts.rules = AmountRules {
             signs: Some(signs),
-            has_words,
+            has_direction_words: has_words,
             payer,
-            ..Reading::default()
+            ..AmountRules::default()
         };
 
         if drafts.have_fees {
-            self.settle_fees(drafts);
+            self.decide_fees(drafts);
         }
-        self.settle_unit(drafts);
+        self.decide_unit(drafts);
         if drafts.have_balances {
-            check_balances(drafts, signs.is_turned || signs.in_has_minus, collected);
+            check_balances(drafts, signs.plus_is_out || signs.in_has_minus, collected);
         }
         shape
     }
@@ -170,21 +172,24 @@ impl Table<'_> {
     fn is_card(&self) -> bool {
         self.columns
             .iter()
-            .any(|column| WORDS.columns.card.contains(&column.bare))
+            .any(|column| WORDS.columns.card.contains(&column.bare_title))
     }
 
     /// Decides which sign means money out, where the amounts have nothing but their signs.
     fn decide_unmarked_sign(&mut self, evidence: &Evidence, layout: &str) -> Sign {
         let is_card = self.is_card();
-        let plus_was_out = self.hints.maps.is_some_and(|maps| maps.turns(layout));
+        let plus_was_out = self
+            .hints
+            .maps
+            .is_some_and(|maps| maps.has_plus_for_money_out(layout));
         // A company's table about its customers keeps its signs as they are.
         if (evidence.leans_out(is_card) && !plus_was_out) || self.hints.about.is_some() {
             self.map.signs.get_or_insert(Sign::MinusIsOut);
         }
 
-        let has_no_minus = evidence.bare.minus == 0;
+        let has_no_minus = evidence.unmarked.minus == 0;
         if self.map.signs.is_none() && has_no_minus {
-            self.ask_columns(&[Topic::Credit, Topic::Direction]);
+            self.ask_for_columns(&[Topic::Credit, Topic::Direction]);
         }
 
         let plus_seems_out = plus_was_out
@@ -196,22 +201,22 @@ impl Table<'_> {
         } else {
             Sign::MinusIsOut
         };
-        self.answer(Topic::Signs, |map| &mut map.signs, guess)
+        self.answer_or_guess(Topic::Signs, |map| &mut map.signs, guess)
     }
 
     /// Adds fees that were charged on top to the amounts. The balance or the title may prove
     /// whether they were.
-    fn settle_fees(&mut self, drafts: &mut RowDrafts) {
-        let fees = || drafts.iter().filter_map(|draft| draft.paid?.fee);
+    fn decide_fees(&mut self, drafts: &mut RowDrafts) {
+        let fees = || drafts.iter().filter_map(|draft| draft.raw_amount?.fee);
         // A fee with the rarer sign was refunded.
         let has_minus = fees().filter(|fee| fee.is_negative()).count() * 2 > fees().count();
-        let (included, _) = balance::holding(lines(drafts, BalanceKind::Funds));
-        drafts.reading.fees_have_minus = Some(has_minus);
-        let (extra, _) = balance::holding(lines(drafts, BalanceKind::Funds));
+        let (included, _) = balance::count_consistent(balance_lines(drafts, BalanceKind::Funds));
+        drafts.rules.fees_have_minus = Some(has_minus);
+        let (extra, _) = balance::count_consistent(balance_lines(drafts, BalanceKind::Funds));
         let is_net = self
-            .money
+            .amount_reader
             .iter()
-            .flat_map(|money| money.columns(&self.columns))
+            .flat_map(|money| money.amount_columns(&self.columns))
             .any(|column| column.is_net());
 
         if extra != included || is_net {
@@ -221,24 +226,24 @@ impl Table<'_> {
                 Fee::Included
             });
         }
-        if self.answer(Topic::Fee, |map| &mut map.fee, Fee::Extra) != Fee::Extra {
-            drafts.reading.fees_have_minus = None;
+        if self.answer_or_guess(Topic::Fee, |map| &mut map.fee, Fee::Extra) != Fee::Extra {
+            drafts.rules.fees_have_minus = None;
         }
     }
 
     /// Decides whether the amounts are cents. Large integers that are not round may be, unless the
     /// currency has no cents.
-    fn settle_unit(&mut self, drafts: &mut RowDrafts) {
+    fn decide_unit(&mut self, drafts: &mut RowDrafts) {
         let amount_columns = || {
-            self.money
+            self.amount_reader
                 .iter()
-                .flat_map(|money| money.columns(&self.columns))
+                .flat_map(|money| money.amount_columns(&self.columns))
         };
-        if amount_columns().any(|column| column.seen.fractions > 0) {
+        if amount_columns().any(|column| column.stats.fractions > 0) {
             return;
         }
 
-        let is_titled = amount_columns().any(|column| column.has_word(&WORDS.columns.cents));
+        let is_titled = amount_columns().any(|column| column.title_has_word(&WORDS.columns.cents));
         let mut not_round = 0;
         let mut total = 0;
         for amount in drafts.iter().filter_map(|draft| draft.amount) {
@@ -251,7 +256,7 @@ impl Table<'_> {
             None
         } else {
             let (_, fields) = drafts.with_fields(0);
-            text_of(&fields, "currency")
+            field_text(&fields, "currency")
         };
         let has_cents = currency.is_none_or(|currency| WORDS.has_cents(&currency));
         let looks_like_cents = has_cents && not_round >= 3 && not_round * 3 >= total * 2;
@@ -259,8 +264,8 @@ impl Table<'_> {
             self.map.unit.get_or_insert(Unit::Whole);
         }
 
-        drafts.reading.is_in_cents =
-            self.answer(Topic::Unit, |map| &mut map.unit, Unit::Cents) != Unit::Whole;
+        drafts.rules.is_in_cents =
+            self.answer_or_guess(Topic::Unit, |map| &mut map.unit, Unit::Cents) != Unit::Whole;
     }
 }
 
@@ -274,7 +279,7 @@ enum BalanceKind {
 }
 
 /// The balance of each row, with the change that its amount should make to it.
-fn lines(drafts: &RowDrafts, kind: BalanceKind) -> impl Iterator<Item = balance::Line<'_>> {
+fn balance_lines(drafts: &RowDrafts, kind: BalanceKind) -> impl Iterator<Item = balance::Line<'_>> {
     drafts.iter().filter_map(move |draft| {
         let amount = match kind {
             BalanceKind::Funds => draft.amount?,
@@ -291,8 +296,8 @@ fn lines(drafts: &RowDrafts, kind: BalanceKind) -> impl Iterator<Item = balance:
 
 /// Reports balances that don't follow from the amounts. A card's balance may be a debt, which grows
 /// with each purchase.
-fn check_balances(drafts: &RowDrafts, may_be_owed: bool, collected: &mut Collected) {
-    let consistent = |kind| balance::holding(lines(drafts, kind));
+fn check_balances(drafts: &RowDrafts, may_be_owed: bool, collected: &mut Collector) {
+    let consistent = |kind| balance::count_consistent(balance_lines(drafts, kind));
     let is_debt = may_be_owed && consistent(BalanceKind::Debt) > consistent(BalanceKind::Funds);
     let kind = if is_debt {
         BalanceKind::Debt
@@ -300,15 +305,17 @@ fn check_balances(drafts: &RowDrafts, may_be_owed: bool, collected: &mut Collect
         BalanceKind::Funds
     };
 
-    match balance::check(lines(drafts, kind)) {
-        Verdict::Follows => {}
+    match balance::check(balance_lines(drafts, kind)) {
+        Verdict::Consistent => {}
         Verdict::Gaps(gaps) => {
             for line in gaps {
                 collected.skip(Position::Line(line), Reason::BalanceGap {});
             }
         }
         Verdict::Unrelated => {
-            let first = lines(drafts, kind).next().map_or(0, |first| first.line);
+            let first = balance_lines(drafts, kind)
+                .next()
+                .map_or(0, |first| first.line);
             collected.skip(Position::Line(first), Reason::BalancesUnrelated {});
         }
     }

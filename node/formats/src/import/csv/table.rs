@@ -11,24 +11,24 @@ use allod_protocol::model::{
 use csv::StringRecord;
 
 use super::{
-    columns::{Column, Columns, is_money},
+    columns::{Column, Columns, is_payment_schema},
     drafts::{RowDraft, RowDrafts, field_name},
-    identity::letters,
+    identity::fold_text,
     map::{TableMap, Topic, plain_title},
     meter::{Meter, Reading, ReadingSum},
-    money::{Money, Paid},
+    money::{AmountReader, RawAmount},
     rows::Row,
 };
 use crate::import::{
-    Collected, Hints, ImportError, Reason,
-    cell_parsing::{instant, without_hour},
-    digest::{Content, Digest},
+    Collector, Hints, ImportError, Reason,
+    cell_parsing::{parse_instant, strip_time},
+    digest::{Digest, DigestBuilder},
     too_many_fields,
-    words::{WORDS, is_code, is_currency, measure},
+    vocabulary::{WORDS, is_currency, is_currency_code, parse_measure},
 };
 
 /// The texts that identify a payment together with its date and amount, best first.
-pub(super) const PAYMENT_TEXTS: [&str; 5] = [
+pub(super) const PAYMENT_TEXT_FIELDS: [&str; 5] = [
     "description",
     "counterparty",
     "booking_text",
@@ -37,18 +37,18 @@ pub(super) const PAYMENT_TEXTS: [&str; 5] = [
 ];
 /// The fields that identify a reading. Its value is not among them, since it may be corrected
 /// later.
-pub(super) const READING_TOLD_BY: [&str; 6] =
+pub(super) const READING_KEY_FIELDS: [&str; 6] =
     ["from", "to", "date", "meter", "commodity", "direction"];
 /// The suffix of the extra field that keeps a date cell's full text when it includes a time.
-const AS_WRITTEN: &str = "_text";
+const ORIGINAL_TEXT_SUFFIX: &str = "_text";
 
 /// Facts from the lines above the header, which apply to all rows.
 #[derive(Default)]
-pub(super) struct Above {
+pub(super) struct Preamble {
     account: Option<String>,
     currency: Option<String>,
     /// Their beginning, which may say what a meter measures.
-    pub(super) words: String,
+    pub(super) text: String,
 }
 
 /// A table that is being read, with all that is known or guessed about it so far.
@@ -65,41 +65,42 @@ pub(super) struct Table<'k> {
     pub(super) is_remembered: bool,
     /// The topics that are only guessed.
     pub(super) unsure: BTreeSet<Topic>,
-    pub(super) money: Option<Money>,
+    pub(super) amount_reader: Option<AmountReader>,
     pub(super) meter: Option<Meter>,
     /// The totals of a meter's readings, once they are read.
     pub(super) sums: Vec<ReadingSum>,
     /// The column that dates each row.
-    pub(super) when: Option<usize>,
+    pub(super) date_column: Option<usize>,
     /// The columns that say whether a payment took place.
-    pub(super) states: Vec<usize>,
-    pub(super) identifier: Option<usize>,
-    about: Option<usize>,
+    pub(super) status_columns: Vec<usize>,
+    pub(super) identifier_column: Option<usize>,
+    about_column: Option<usize>,
     /// The columns that identify a row.
-    pub(super) told_by: Vec<usize>,
-    pub(super) above: Above,
+    pub(super) identifying_columns: Vec<usize>,
+    pub(super) preamble: Preamble,
 }
 
-impl Above {
+impl Preamble {
     /// Reads a line such as `Konto;DE12…` or `Devise : EUR`.
-    pub(super) fn read(&mut self, cells: &StringRecord) {
+    pub(super) fn read_line(&mut self, cells: &StringRecord) {
         let parts: Vec<&str> = cells
             .iter()
             .flat_map(|cell| cell.split(':'))
             .map(str::trim)
             .filter(|part| !part.is_empty())
             .collect();
-        self.words = crate::import::budget::label(&format!("{} {}", self.words, parts.join(" ")));
+        self.text =
+            crate::import::budget::truncate_label(&format!("{} {}", self.text, parts.join(" ")));
         for pair in parts.windows(2) {
             let label = plain_title(pair[0]);
             if WORDS.columns.account.contains(&label)
                 && pair[1].bytes().any(|byte| byte.is_ascii_digit())
             {
                 self.account
-                    .get_or_insert_with(|| crate::import::budget::label(pair[1]));
+                    .get_or_insert_with(|| crate::import::budget::truncate_label(pair[1]));
             }
 
-            let currency = measure(pair[1]).filter(|measure| is_currency(measure));
+            let currency = parse_measure(pair[1]).filter(|measure| is_currency(measure));
             if let Some(currency) = currency
                 && WORDS.columns.currency.contains(&label)
             {
@@ -117,50 +118,52 @@ impl<'k> Table<'k> {
         sample: Vec<StringRecord>,
         kind: &'k Kind,
         map: TableMap,
-        above: Above,
+        above: Preamble,
         hints: Hints<'k>,
     ) -> Result<Self, ImportError> {
         let about = hints.about.map(|title| {
-            columns.titled(title).ok_or_else(|| ImportError::NoColumn {
-                column: title.to_owned(),
-            })
+            columns
+                .index_of_title(title)
+                .ok_or_else(|| ImportError::NoColumn {
+                    column: title.to_owned(),
+                })
         });
         let identifier = match map.column(ID_FIELD) {
             Some(column) => map
                 .has_column(ID_FIELD)
-                .then(|| columns.mapped(column))
+                .then(|| columns.resolve(column))
                 .transpose()?,
-            None => columns.identifier(),
+            None => columns.find_identifier(),
         };
 
         Ok(Self {
             kind,
             hints,
-            schema: Schema::of(kind),
+            schema: Schema::for_kind(kind),
             columns,
             sample,
             map,
             is_remembered: false,
             unsure: BTreeSet::new(),
-            money: None,
+            amount_reader: None,
             meter: None,
             sums: Vec::new(),
-            when: None,
-            states: Vec::new(),
-            identifier,
-            about: about.transpose()?,
-            told_by: Vec::new(),
-            above,
+            date_column: None,
+            status_columns: Vec::new(),
+            identifier_column: identifier,
+            about_column: about.transpose()?,
+            identifying_columns: Vec::new(),
+            preamble: above,
         })
     }
 
-    pub(super) fn is_money(&self) -> bool {
-        self.schema.is_some_and(is_money)
+    pub(super) fn holds_payments(&self) -> bool {
+        self.schema.is_some_and(is_payment_schema)
     }
 
     /// Returns the map's answer to a topic. If it has none, the guess is stored and the topic is
     /// marked as unsure.
-    pub(super) fn answer<T: Copy>(
+    pub(super) fn answer_or_guess<T: Copy>(
         &mut self,
         topic: Topic,
         key: fn(&mut TableMap) -> &mut Option<T>,
@@ -174,13 +177,13 @@ impl<'k> Table<'k> {
     }
 
     /// The titles of the columns, each with the field that it became.
-    pub(super) fn into_names(self) -> Vec<(String, FieldName)> {
+    pub(super) fn into_field_names(self) -> Vec<(String, FieldName)> {
         let mut names = Vec::new();
         for (index, column) in self.columns.iter().enumerate() {
-            let name = column.name.clone().expect("all columns are named");
+            let name = column.field.clone().expect("all columns are named");
             let is_amount = match &self.meter {
                 Some(meter) => meter.holds_amounts(index),
-                None => self.takes(index),
+                None => self.is_consumed(index),
             };
             let name = if is_amount {
                 field_name("amount")
@@ -193,10 +196,10 @@ impl<'k> Table<'k> {
     }
 
     /// Whether a column goes into the amount or a reading, and so becomes no field of its own.
-    pub(super) fn takes(&self, column: usize) -> bool {
-        self.money
+    pub(super) fn is_consumed(&self, column: usize) -> bool {
+        self.amount_reader
             .as_ref()
-            .is_some_and(|money| money.amounts.takes(column))
+            .is_some_and(|money| money.columns.includes(column))
             || self
                 .meter
                 .as_ref()
@@ -204,30 +207,35 @@ impl<'k> Table<'k> {
     }
 
     /// A row's date in this column, if it can be parsed.
-    pub(super) fn day(&self, cells: &StringRecord, column: usize) -> Option<String> {
+    pub(super) fn parse_day(&self, cells: &StringRecord, column: usize) -> Option<String> {
         let cell = cells.get(column)?;
         let column = &self.columns[column];
         let day = column
-            .date(cell, column.century.or(Some(20)))
+            .parse_date(cell, column.century.or(Some(20)))
             .map(|day| day.to_string());
-        day.or_else(|| instant(cell)?.to_string().get(..10).map(str::to_owned))
+        day.or_else(|| {
+            parse_instant(cell)?
+                .to_string()
+                .get(..10)
+                .map(str::to_owned)
+        })
     }
 
     /// Adds a row to the drafts, or one of its readings. `day` is its date.
-    pub(super) fn draft(
+    pub(super) fn push_draft(
         &self,
         row: &Row,
         day: Option<&str>,
         reading: Option<&Reading>,
         drafts: &mut RowDrafts,
-        collected: &mut Collected,
+        collected: &mut Collector,
     ) {
-        let position = row.place();
+        let position = row.position();
         let columns = &self.columns;
         let missing = columns.get(row.cells.len()..).unwrap_or_default();
         if missing
             .iter()
-            .any(|column| column.seen.filled > 0 && column.seen.blank == 0)
+            .any(|column| column.stats.filled > 0 && column.stats.blank == 0)
         {
             let cells = row.cells.len() as u64;
             let columns = columns.len() as u64;
@@ -236,14 +244,14 @@ impl<'k> Table<'k> {
 
         let mut fields = self.parse_cells(row, collected);
         let paid = self
-            .money
+            .amount_reader
             .as_ref()
-            .and_then(|money| money.of(columns, &row.cells));
-        if let Some(money) = self.money.as_ref()
+            .and_then(|money| money.read_row(columns, &row.cells));
+        if let Some(money) = self.amount_reader.as_ref()
             && paid.is_none()
         {
             let written = money
-                .cells(&row.cells)
+                .amount_cells(&row.cells)
                 .max_by_key(|cell| cell.len())
                 .map(str::trim);
             if let Some(cell) = written {
@@ -264,7 +272,7 @@ impl<'k> Table<'k> {
             time = self.start_time_text(&row.cells);
             suffix = self.identity_suffix(reading);
         }
-        self.complete(&mut fields, paid.as_ref(), day, &row.cells);
+        self.fill_missing_fields(&mut fields, paid.as_ref(), day, &row.cells);
         if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
             // The row is skipped here, before it uses up an id.
             return collected.skip(position, too_many_fields(fields.len()));
@@ -278,66 +286,66 @@ impl<'k> Table<'k> {
         };
         let account = self
             .columns
-            .of("account")
+            .index_of("account")
             .and_then(cell)
-            .or(self.above.account.as_deref());
-        let account = account.map(letters).unwrap_or_default();
-        let identifying_text = self.told_by(&row.cells);
+            .or(self.preamble.account.as_deref());
+        let account = account.map(fold_text).unwrap_or_default();
+        let identifying_text = self.identifying_text(&row.cells);
         let identifying_text = if reading.is_some() {
-            Some(identifying_text.unwrap_or_default() + &letters(&time) + &suffix)
+            Some(identifying_text.unwrap_or_default() + &fold_text(&time) + &suffix)
         } else {
             identifying_text
         };
         let identifier = if suffix.is_empty() {
-            self.identifier
+            self.identifier_column
         } else {
             None
         };
 
         let draft = RowDraft {
             line: row.line,
-            paid,
+            raw_amount: paid,
             amount: None,
             balance: None,
             day,
             account: &account,
-            told_by: identifying_text.as_deref(),
-            given: identifier
-                .and_then(|column| Some((columns[column].plain.as_str(), cell(column)?))),
-            about: self.about.and_then(cell),
-            content: self.content(&row.cells, &suffix),
+            identifying_text: identifying_text.as_deref(),
+            source_id: identifier
+                .and_then(|column| Some((columns[column].plain_title.as_str(), cell(column)?))),
+            about: self.about_column.and_then(cell),
+            content: self.content_digest(&row.cells, &suffix),
         };
         drafts.push(draft, &fields);
     }
 
     /// Converts the cells of a row to fields, and reports those that don't have their column's
     /// type.
-    fn parse_cells(&self, row: &Row, collected: &mut Collected) -> Vec<(FieldName, Value)> {
-        let position = row.place();
+    fn parse_cells(&self, row: &Row, collected: &mut Collector) -> Vec<(FieldName, Value)> {
+        let position = row.position();
         let mut fields = Vec::with_capacity(self.columns.len() + 2);
         for (index, (column, cell)) in self.columns.iter().zip(&row.cells).enumerate() {
-            if cell.trim().is_empty() || self.takes(index) {
+            if cell.trim().is_empty() || self.is_consumed(index) {
                 continue;
             }
 
-            let name = column.name.as_ref().expect("all columns are named");
-            let value = column.value(cell);
-            let is_text = value.kind_of() == Type::Text;
+            let name = column.field.as_ref().expect("all columns are named");
+            let value = column.parse_cell(cell);
+            let is_text = value.value_type() == Type::Text;
             if is_text && matches!(column.value_type, Some(Type::Date | Type::Decimal)) {
-                if WORDS.cells.is_nothing(cell) {
+                if WORDS.cells.is_placeholder(cell) {
                     continue;
                 }
                 let column = column.title.clone();
                 collected.skip(position.clone(), Reason::StaysText { column });
             }
 
-            if column.value_type == Some(Type::Date) && !is_text && without_hour(cell).1 {
-                let text_field = format!("{name}{AS_WRITTEN}");
-                if self.columns.of(&text_field).is_none() {
+            if column.value_type == Some(Type::Date) && !is_text && strip_time(cell).1 {
+                let text_field = format!("{name}{ORIGINAL_TEXT_SUFFIX}");
+                if self.columns.index_of(&text_field).is_none() {
                     fields.push((field_name(&text_field), Value::text(cell.trim().to_owned())));
                 }
             }
-            if let Some(value) = collected.checked(value, &position, &column.title) {
+            if let Some(value) = collected.check_value(value, &position, &column.title) {
                 fields.push((name.clone(), value));
             }
         }
@@ -349,7 +357,7 @@ impl<'k> Table<'k> {
         self.meter
             .iter()
             .flat_map(|meter| meter.times.start_columns())
-            .filter(|column| !self.told_by.contains(column))
+            .filter(|column| !self.identifying_columns.contains(column))
             .filter_map(|column| cells.get(column))
             .collect()
     }
@@ -359,7 +367,7 @@ impl<'k> Table<'k> {
     fn identity_suffix(&self, reading: &Reading) -> String {
         let is_named = ["commodity", "direction"]
             .iter()
-            .any(|field| self.columns.of(field).is_some());
+            .any(|field| self.columns.index_of(field).is_some());
         let has_one_quantity = self
             .meter
             .as_ref()
@@ -372,30 +380,30 @@ impl<'k> Table<'k> {
     }
 
     /// A payment is identified by its best text, and a reading by its meter and time.
-    fn told_by(&self, cells: &StringRecord) -> Option<String> {
+    fn identifying_text(&self, cells: &StringRecord) -> Option<String> {
         let mut texts = self
-            .told_by
+            .identifying_columns
             .iter()
             .filter_map(|column| cells.get(*column))
-            .map(letters);
-        match &self.money {
+            .map(fold_text);
+        match &self.amount_reader {
             Some(_) => Some(texts.find(|text| !text.is_empty()).unwrap_or_default()),
-            None if self.told_by.is_empty() => None,
+            None if self.identifying_columns.is_empty() => None,
             None => Some(texts.collect::<Vec<_>>().join("|")),
         }
     }
 
     /// Fills in a missing date, currency, unit or account, also from the column titles and the
     /// lines above the table.
-    fn complete(
+    fn fill_missing_fields(
         &self,
         fields: &mut Vec<(FieldName, Value)>,
-        paid: Option<&Paid>,
+        paid: Option<&RawAmount>,
         day: Option<&str>,
         cells: &StringRecord,
     ) {
-        if let Some(money) = &self.money {
-            self.settle_currency(money, fields, paid);
+        if let Some(money) = &self.amount_reader {
+            self.decide_currency(money, fields, paid);
         }
 
         let lacks = |fields: &[(FieldName, Value)], name: &str| {
@@ -410,13 +418,13 @@ impl<'k> Table<'k> {
         };
         let text = |text: &str| Value::text(text.to_owned());
 
-        if self.money.is_some() {
+        if self.amount_reader.is_some() {
             add(
                 "date",
                 day.and_then(Date::parse)
                     .map(|day| Value::Scalar(Scalar::Date(day))),
             );
-            add("account", self.above.account.as_deref().map(text));
+            add("account", self.preamble.account.as_deref().map(text));
         } else if self.schema.is_some_and(|schema| {
             schema
                 .fields
@@ -425,23 +433,26 @@ impl<'k> Table<'k> {
         }) {
             let unit = |column: usize| {
                 let written = self.columns[column]
-                    .numbers
-                    .amount(cells.get(column)?)?
+                    .number_format
+                    .parse_amount(cells.get(column)?)?
                     .measure;
                 written.or(self.columns[column].measure)
             };
-            add("unit", self.columns.of("amount").and_then(unit).map(text));
+            add(
+                "unit",
+                self.columns.index_of("amount").and_then(unit).map(text),
+            );
         }
     }
 
     /// Decides a row's currency. The amount's own cell or title wins over a currency column, which
     /// may name the foreign one. A sign that several currencies share is kept, unless the file or
     /// the map names the code elsewhere.
-    fn settle_currency(
+    fn decide_currency(
         &self,
-        money: &Money,
+        money: &AmountReader,
         fields: &mut Vec<(FieldName, Value)>,
-        paid: Option<&Paid>,
+        paid: Option<&RawAmount>,
     ) {
         let column_value = fields
             .iter()
@@ -449,24 +460,25 @@ impl<'k> Table<'k> {
             .map(|index| fields.remove(index).1.to_string());
         let in_column = column_value
             .as_deref()
-            .map(|column_value| measure(column_value.trim()).unwrap_or(column_value));
+            .map(|column_value| parse_measure(column_value.trim()).unwrap_or(column_value));
         let in_cell = paid
             .and_then(|paid| paid.amount.measure)
             .filter(|measure| is_currency(measure));
-        let in_map = self.map.currency.as_deref().and_then(measure);
+        let in_map = self.map.currency.as_deref().and_then(parse_measure);
 
         let candidates = [
             in_cell,
-            money.titled_currency(&self.columns),
+            money.currency_in_title(&self.columns),
             in_column,
-            self.above.currency.as_deref(),
+            self.preamble.currency.as_deref(),
             in_map,
         ];
         let Some(first) = candidates.into_iter().flatten().next() else {
             return;
         };
 
-        let is_code_of_first = |code: &&str| is_code(code) && WORDS.may_stand_for(first, code);
+        let is_code_of_first =
+            |code: &&str| is_currency_code(code) && WORDS.may_stand_for(first, code);
         let currency = candidates
             .into_iter()
             .flatten()
@@ -485,11 +497,11 @@ impl<'k> Table<'k> {
 
     /// The digest of a row, regardless of the order of its columns. `suffix` tells the readings of
     /// one row apart.
-    fn content(&self, cells: &StringRecord, suffix: &str) -> Digest {
+    fn content_digest(&self, cells: &StringRecord, suffix: &str) -> Digest {
         let titled = self
             .columns
             .iter()
-            .map(|column| column.plain.as_str())
+            .map(|column| column.plain_title.as_str())
             .zip(cells);
         let mut parts: Vec<_> = titled.filter(|(_, cell)| !cell.trim().is_empty()).collect();
         parts.sort_unstable();
@@ -497,10 +509,10 @@ impl<'k> Table<'k> {
             parts.push(("", suffix));
         }
 
-        let mut content = Content::default();
+        let mut content = DigestBuilder::default();
         for (title, cell) in parts {
-            content.part(title.as_bytes());
-            content.part(letters(cell).as_bytes());
+            content.add_part(title.as_bytes());
+            content.add_part(fold_text(cell).as_bytes());
         }
         content.finish()
     }
@@ -508,12 +520,12 @@ impl<'k> Table<'k> {
 
 impl Column {
     /// The cell as the column's type, or as text if it does not read as that.
-    fn value(&self, cell: &str) -> Value {
+    fn parse_cell(&self, cell: &str) -> Value {
         let trimmed = cell.trim();
         let scalar = match self.value_type {
             Some(Type::Decimal) => self
-                .numbers
-                .amount(trimmed)
+                .number_format
+                .parse_amount(trimmed)
                 .map(|amount| Scalar::Decimal(amount.signed())),
             Some(Type::Integer) => trimmed.parse().ok().map(Scalar::Integer),
             Some(Type::Boolean) => trimmed
@@ -521,8 +533,8 @@ impl Column {
                 .parse()
                 .ok()
                 .map(Scalar::Boolean),
-            Some(Type::Date) => self.date(trimmed, self.century).map(Scalar::Date),
-            Some(Type::Instant) => instant(trimmed).map(Scalar::Instant),
+            Some(Type::Date) => self.parse_date(trimmed, self.century).map(Scalar::Date),
+            Some(Type::Instant) => parse_instant(trimmed).map(Scalar::Instant),
             Some(Type::List) => return Value::List(vec![Scalar::Text(cell.to_owned())]),
             Some(Type::Text | Type::Bytes | Type::Map) | None => None,
         };

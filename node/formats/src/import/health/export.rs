@@ -18,11 +18,11 @@ use quick_xml::{
 };
 
 use super::{
-    Condensed, Day,
+    Condensed, DaySamples,
     series::{AWAKE, DAY_SECONDS, Device, Encoder, Measure, Sample, day_number},
 };
 use crate::import::{
-    budget::label,
+    budget::truncate_label,
     limits::{
         HEALTH_DAYS_MAX, HEALTH_NAMES_MAX, HEALTH_SAMPLES_MAX, MAIL_BLOCK_BYTES, SNIFF_MAX_BYTES,
     },
@@ -42,7 +42,7 @@ const STAGES: [(&str, u32); 6] = [
     ("AsleepDeep", 4),
     ("AsleepREM", 5),
 ];
-const GRAMS: [(&str, f64); 5] = [
+const GRAMS_PER_UNIT: [(&str, f64); 5] = [
     ("kg", 1_000.0),
     ("g", 1.0),
     ("lb", 453.592_37),
@@ -54,7 +54,7 @@ const GRAMS: [(&str, f64); 5] = [
 const EVENING_SECONDS: i64 = 6 * 3_600;
 
 /// The offset of the root element in the beginning of a file.
-pub(super) fn root(beginning: &[u8]) -> Option<usize> {
+pub(super) fn find_root(beginning: &[u8]) -> Option<usize> {
     let ends_name = |byte: &u8| byte.is_ascii_whitespace() || matches!(byte, b'>' | b'/');
     memchr::memmem::find_iter(beginning, ROOT)
         .find(|at| beginning.get(at + ROOT.len()).is_some_and(ends_name))
@@ -64,7 +64,7 @@ pub(super) fn root(beginning: &[u8]) -> Option<usize> {
 /// benchmark, and stands here to be compiled as the reader is.
 pub fn count_attributes(file: &mut dyn Read) -> io::Result<usize> {
     let mut count = 0;
-    elements(file, &mut |element, _| {
+    visit_elements(file, &mut |element, _| {
         count += element.attributes().with_checks(false).flatten().count();
         true
     })?;
@@ -73,14 +73,14 @@ pub fn count_attributes(file: &mut dyn Read) -> io::Result<usize> {
 
 /// Visits each element with its depth while `visit` returns true. Returns whether the root was read
 /// to its end.
-fn elements(
+fn visit_elements(
     file: &mut dyn Read,
     visit: &mut dyn FnMut(&BytesStart<'_>, usize) -> bool,
 ) -> io::Result<bool> {
     let mut beginning = Vec::new();
     file.take(SNIFF_MAX_BYTES as u64)
         .read_to_end(&mut beginning)?;
-    let Some(start) = root(&beginning) else {
+    let Some(start) = find_root(&beginning) else {
         return Ok(false);
     };
 
@@ -114,39 +114,39 @@ fn elements(
 pub(super) struct Export {
     /// The index in `sources` of each name as it is written. `device` can't tell sources apart,
     /// since it holds an address that changes.
-    places: BTreeMap<String, usize>,
+    source_indices: BTreeMap<String, usize>,
     sources: Vec<(String, Device)>,
     /// By day, measure and index of the source: the offset from UTC in minutes, and the samples.
     days: BTreeMap<(i32, Measure, usize), (i16, Encoder)>,
-    others: u64,
+    other_entries: u64,
     unreadable: Counts,
-    items: u64,
-    samples: usize,
+    item_count: u64,
+    sample_count: usize,
     is_full: bool,
-    is_whole: bool,
+    is_complete: bool,
 }
 
 impl Export {
     /// Streams an export. It fails only if reading does: malformed XML ends it early.
     pub(super) fn read(file: &mut dyn Read) -> io::Result<Self> {
         let mut export = Self::default();
-        export.is_whole = elements(file, &mut |element, depth| {
+        export.is_complete = visit_elements(file, &mut |element, depth| {
             // A record inside a correlation is in the export a second time, outside it.
             if depth == 1 {
-                export.add(element);
+                export.add_element(element);
             }
             !export.is_full
         })?;
         Ok(export)
     }
 
-    fn add(&mut self, element: &BytesStart<'_>) {
-        self.items += 1;
+    fn add_element(&mut self, element: &BytesStart<'_>) {
+        self.item_count += 1;
         match element.name().as_ref() {
             "Record" => {}
             "ExportDate" => return,
             _ => {
-                self.others += 1;
+                self.other_entries += 1;
                 return;
             }
         }
@@ -162,10 +162,10 @@ impl Export {
             };
             match attribute.key.as_ref() {
                 "type" if ![STEPS, SLEEP, WEIGHT, PULSE].contains(&value) => {
-                    self.others += 1;
+                    self.other_entries += 1;
                     return;
                 }
-                "type" => record.list = value,
+                "type" => record.type_name = value,
                 "sourceName" => record.source = value,
                 "device" => record.device = value,
                 "unit" => record.unit = value,
@@ -176,28 +176,28 @@ impl Export {
             }
         }
 
-        match record.sample() {
-            Some(sample) => self.is_full = self.keep(&record, &sample).is_none(),
-            None if record.list.is_empty() => self.unreadable.count("Record"),
-            None => self.unreadable.count(record.list),
+        match record.parse_sample() {
+            Some(sample) => self.is_full = self.store_sample(&record, &sample).is_none(),
+            None if record.type_name.is_empty() => self.unreadable.increment("Record"),
+            None => self.unreadable.increment(record.type_name),
         }
     }
 
     /// Returns `None` if a limit is reached.
-    fn keep(&mut self, record: &Record<'_>, dated: &DatedSample) -> Option<()> {
-        if self.days.len() == HEALTH_DAYS_MAX || self.samples == HEALTH_SAMPLES_MAX {
+    fn store_sample(&mut self, record: &Record<'_>, dated: &DatedSample) -> Option<()> {
+        if self.days.len() == HEALTH_DAYS_MAX || self.sample_count == HEALTH_SAMPLES_MAX {
             return None;
         }
 
-        let source_index = match self.places.get(record.source) {
+        let source_index = match self.source_indices.get(record.source) {
             Some(source_index) => *source_index,
-            None if self.places.len() == HEALTH_NAMES_MAX => return None,
+            None if self.source_indices.len() == HEALTH_NAMES_MAX => return None,
             None => {
                 let unescaped = unescape(record.source).unwrap_or(record.source.into());
-                let name = label(unescaped.trim());
-                self.sources.push((name.clone(), Device::named(&name)));
+                let name = truncate_label(unescaped.trim());
+                self.sources.push((name.clone(), Device::from_name(&name)));
                 *self
-                    .places
+                    .source_indices
                     .entry(record.source.to_owned())
                     .or_insert(self.sources.len() - 1)
             }
@@ -213,11 +213,11 @@ impl Export {
                 .find_map(|part| part.strip_prefix("model:"))
                 .unwrap_or_default();
             let (_, device) = &mut self.sources[source_index];
-            *device = Device::named(model).min(*device);
+            *device = Device::from_name(model).min(*device);
             (dated.offset_minutes, Encoder::default())
         });
         samples.push(dated.sample);
-        self.samples += 1;
+        self.sample_count += 1;
         Some(())
     }
 
@@ -225,7 +225,7 @@ impl Export {
         let days = self.days.iter().map(
             |(&(day, measure, source_index), (offset_minutes, samples))| {
                 let (source, device) = &self.sources[source_index];
-                Day {
+                DaySamples {
                     measure,
                     day,
                     source,
@@ -237,9 +237,9 @@ impl Export {
         );
         Condensed {
             days: days.collect(),
-            others: self.others,
-            unreadable: self.unreadable.longest_first(),
-            stopped_at: (!self.is_whole).then_some((self.items.max(1), self.is_full)),
+            other_entries: self.other_entries,
+            unreadable: self.unreadable.largest_first(),
+            stopped_at: (!self.is_complete).then_some((self.item_count.max(1), self.is_full)),
         }
     }
 }
@@ -249,12 +249,12 @@ impl Export {
 struct Counts(BTreeMap<String, u64>);
 
 impl Counts {
-    fn count(&mut self, list: &str) {
+    fn increment(&mut self, list: &str) {
         match self.0.get_mut(list) {
             Some(count) => *count += 1,
             None => {
                 let list = if self.0.len() < HEALTH_NAMES_MAX {
-                    label(list)
+                    truncate_label(list)
                 } else {
                     "…".to_owned()
                 };
@@ -264,7 +264,7 @@ impl Counts {
     }
 
     /// The names are without a prefix such as `HKQuantityTypeIdentifier`.
-    fn longest_first(&self) -> Vec<(&str, u64)> {
+    fn largest_first(&self) -> Vec<(&str, u64)> {
         let named = self
             .0
             .iter()
@@ -278,7 +278,7 @@ impl Counts {
 /// The attributes of a `Record`, as they are written.
 #[derive(Default)]
 struct Record<'r> {
-    list: &'r str,
+    type_name: &'r str,
     source: &'r str,
     device: &'r str,
     unit: &'r str,
@@ -299,13 +299,13 @@ struct DatedSample {
 
 impl Record<'_> {
     /// Returns `None` if its time, value or unit is unreadable.
-    fn sample(&self) -> Option<DatedSample> {
-        let (measure, value) = match (self.list, self.unit) {
-            (STEPS, "count") => (Measure::Steps, self.times(1.0)?),
-            (PULSE, "count/min") => (Measure::Pulse, self.times(10.0)?),
+    fn parse_sample(&self) -> Option<DatedSample> {
+        let (measure, value) = match (self.type_name, self.unit) {
+            (STEPS, "count") => (Measure::Steps, self.scaled_value(1.0)?),
+            (PULSE, "count/min") => (Measure::Pulse, self.scaled_value(10.0)?),
             (WEIGHT, unit) => {
-                let (_, grams) = GRAMS.iter().find(|(known, _)| *known == unit)?;
-                (Measure::Weight, self.times(*grams)?)
+                let (_, grams) = GRAMS_PER_UNIT.iter().find(|(known, _)| *known == unit)?;
+                (Measure::Weight, self.scaled_value(*grams)?)
             }
             (SLEEP, _) => match self.value.strip_prefix("HKCategoryValueSleepAnalysis")? {
                 "InBed" => (Measure::InBed, 0),
@@ -317,11 +317,11 @@ impl Record<'_> {
             _ => return None,
         };
 
-        let (start, offset_minutes) = moment(self.start)?;
+        let (start, offset_minutes) = parse_time(self.start)?;
         let end = if self.end == self.start {
             start
         } else {
-            moment(self.end)?.0
+            parse_time(self.end)?.0
         };
 
         let sample = Sample {
@@ -330,7 +330,7 @@ impl Record<'_> {
             value,
         }
         .checked()?;
-        let shift = if self.list == SLEEP {
+        let shift = if self.type_name == SLEEP {
             EVENING_SECONDS
         } else {
             0
@@ -344,7 +344,7 @@ impl Record<'_> {
         })
     }
 
-    fn times(&self, factor: f64) -> Option<u32> {
+    fn scaled_value(&self, factor: f64) -> Option<u32> {
         let value = (self.value.parse::<f64>().ok()? * factor).round();
         (0.0..=u32::MAX.into())
             .contains(&value)
@@ -354,7 +354,7 @@ impl Record<'_> {
 
 /// Reads a time such as `2026-03-02 08:00:00 +0100` as seconds since 1970, with its offset in
 /// minutes.
-fn moment(text: &str) -> Option<(i64, i16)> {
+fn parse_time(text: &str) -> Option<(i64, i16)> {
     let text: &[u8; 25] = text.as_bytes().try_into().ok()?;
     let two_digits = |index: usize, max: i8| {
         let tens = text[index].wrapping_sub(b'0');

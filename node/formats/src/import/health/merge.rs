@@ -9,18 +9,20 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_platform::sandbox::Stopped;
 
-use super::series::{KIND, Measure, Sample, Series, Total, date, dated, whole};
+use super::series::{
+    KIND, Measure, Sample, Series, Total, date_of_day, dated_record, integer_value,
+};
 use crate::import::{ImportItem, Records, Skipped};
 
 /// All series by measure, day and source.
-struct Known(BTreeMap<(Measure, i32), BTreeMap<String, Series>>);
+struct SeriesIndex(BTreeMap<(Measure, i32), BTreeMap<String, Series>>);
 
 /// Returns the records to import in place of `imported`, and what did not fit in them.
 ///
 /// # Errors
 /// [`Stopped::Crashed`] if one of `imported` is not a record that the reader makes.
 pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped>), Stopped> {
-    let mut known = Known(BTreeMap::new());
+    let mut known = SeriesIndex(BTreeMap::new());
     for series in stored {
         known.insert(series);
     }
@@ -40,9 +42,9 @@ pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Ski
             Measure::Weight | Measure::Pulse => {}
         }
 
-        let samples = known.join(&mut series, samples);
+        let samples = known.merge_samples(&mut series, samples);
         if !samples.is_empty() {
-            match series.item(samples) {
+            match series.to_record(samples) {
                 Ok(item) => {
                     known.insert(series_of(&item).ok_or(Stopped::Crashed)?);
                     records.push(&item);
@@ -56,10 +58,10 @@ pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Ski
         let Some(total) = known.total(Measure::Steps, day) else {
             continue;
         };
-        records.push(&dated(
-            &format!("steps/{}", date(day)),
+        records.push(&dated_record(
+            &format!("steps/{}", date_of_day(day)),
             day,
-            vec![("count", whole(total.steps()))],
+            vec![("count", integer_value(total.steps()))],
         ));
     }
 
@@ -76,7 +78,11 @@ pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Ski
             }
         }
         if !fields.is_empty() {
-            records.push(&dated(&format!("sleep/{}", date(day)), day, fields));
+            records.push(&dated_record(
+                &format!("sleep/{}", date_of_day(day)),
+                day,
+                fields,
+            ));
         }
     }
     Ok((records, skipped))
@@ -92,10 +98,10 @@ fn series_of(item: &ImportItem) -> Option<Series> {
             .find(|(name, _)| name.as_str() == wanted)
             .map(|(_, value)| value)
     };
-    Series::of_record(item.record.id.as_str(), field)
+    Series::from_record(item.record.id.as_str(), field)
 }
 
-impl Known {
+impl SeriesIndex {
     fn insert(&mut self, series: Series) {
         self.0
             .entry((series.measure, series.day))
@@ -105,7 +111,7 @@ impl Known {
 
     /// Returns the samples that a series has together with the known ones of its day, and without
     /// those that are known under another day.
-    fn join(&self, series: &mut Series, mut samples: Vec<Sample>) -> Vec<Sample> {
+    fn merge_samples(&self, series: &mut Series, mut samples: Vec<Sample>) -> Vec<Sample> {
         let series_on = |day| self.0.get(&(series.measure, day))?.get(&series.source);
         let same_day = series_on(series.day);
         let neighbours = [series_on(series.day - 1), series_on(series.day + 1)];
@@ -150,13 +156,13 @@ impl Known {
                 .values()
                 .flatten()
                 .filter(|(_, its_day)| *its_day == day)
-                .map(|(sample, _)| sample.time())
+                .map(|(sample, _)| sample.interval())
         };
         let start = own_times().map(|time| time.start).min()?;
         let end = own_times().map(|time| time.end).max()?;
-        let mut total = Total::of(measure);
+        let mut total = Total::new(measure);
         for mut samples in sources.into_values() {
-            samples.retain(|(sample, _)| sample.start < end && sample.time().end > start);
+            samples.retain(|(sample, _)| sample.start < end && sample.interval().end > start);
             total.add_source(samples, day);
         }
         Some(total)

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoEnumIterator};
 
 use crate::import::{
-    ImportItem, Position, Reason, Skipped, digest::Digest, limits::LABEL_MAX_BYTES, too_large,
+    ImportItem, Position, Reason, Skipped, digest::Digest, limits::LABEL_MAX_BYTES, value_too_large,
 };
 
 /// The kind of the records that hold samples.
@@ -29,7 +29,7 @@ pub(super) const DAY_SECONDS: i64 = 86_400;
 pub(super) const AWAKE: u32 = 2;
 const EPOCH: Date = jiff::civil::date(1970, 1, 1);
 /// The days from 1900 to 2199, which are those that the sums know.
-const DAYS: Range<i32> = -25_567..84_006;
+const DAY_RANGE: Range<i32> = -25_567..84_006;
 /// The longest sample. Some apps write one for a whole day, which has 25 hours when clocks go back.
 const SAMPLE_MAX_SECONDS: u32 = 25 * 3_600;
 
@@ -75,7 +75,7 @@ pub enum Device {
 impl Device {
     /// The sort that a source's name, a model or the field `device` of a record names.
     #[must_use]
-    pub fn named(name: &str) -> Self {
+    pub fn from_name(name: &str) -> Self {
         let name = name.to_lowercase();
         let has_word = |wanted| {
             name.split(|letter: char| !letter.is_alphanumeric())
@@ -90,7 +90,7 @@ impl Device {
         }
     }
 
-    const fn word(self) -> &'static str {
+    const fn as_str(self) -> &'static str {
         match self {
             Self::Watch => "watch",
             Self::Phone => "phone",
@@ -110,12 +110,13 @@ pub(super) struct Sample {
 impl Sample {
     /// Returns it if its time is plausible. That keeps all sums far from overflowing.
     pub(super) fn checked(self) -> Option<Self> {
-        let times = i64::from(DAYS.start + 2) * DAY_SECONDS..i64::from(DAYS.end - 2) * DAY_SECONDS;
+        let times = i64::from(DAY_RANGE.start + 2) * DAY_SECONDS
+            ..i64::from(DAY_RANGE.end - 2) * DAY_SECONDS;
         (times.contains(&self.start) && self.seconds <= SAMPLE_MAX_SECONDS).then_some(self)
     }
 
     /// Its time. A sample of one instant takes a second, so that it can cover and be covered.
-    pub(super) fn time(self) -> Range<i64> {
+    pub(super) fn interval(self) -> Range<i64> {
         self.start..self.start + i64::from(self.seconds.max(1))
     }
 
@@ -124,7 +125,7 @@ impl Sample {
         let mut samples = Vec::new();
         let mut last = Self::default();
         while !bytes.is_empty() {
-            let mut next = |before: i64| before.checked_add(take_number(&mut bytes)?);
+            let mut next = |before: i64| before.checked_add(take_varint(&mut bytes)?);
             let start = next(last.start)?;
             let seconds = next(last.seconds.into())?;
             let value = next(last.value.into())?;
@@ -164,7 +165,7 @@ impl Encoder {
 }
 
 /// Reads a number of up to six bytes, which is enough for any time.
-fn take_number(from: &mut &[u8]) -> Option<i64> {
+fn take_varint(from: &mut &[u8]) -> Option<i64> {
     let mut zigzag = 0_i64;
     for shift in [0, 7, 14, 21, 28, 35] {
         let byte = *from.split_off_first()?;
@@ -199,7 +200,7 @@ impl Series {
         let sign = if offset_minutes < 0 { '-' } else { '+' };
         let minutes = offset_minutes.unsigned_abs();
         let offset = format!("{sign}{:02}:{:02}", minutes / 60, minutes % 60);
-        DAYS.contains(&day).then(|| Self {
+        DAY_RANGE.contains(&day).then(|| Self {
             measure,
             day,
             source,
@@ -211,7 +212,7 @@ impl Series {
 
     /// Reads a `health` record by its id and its fields. Returns `None` for one that no export
     /// made, such as a gift.
-    pub fn of_record<'v>(id: &str, field: impl Fn(&str) -> Option<&'v Value>) -> Option<Self> {
+    pub fn from_record<'v>(id: &str, field: impl Fn(&str) -> Option<&'v Value>) -> Option<Self> {
         let text = |name| {
             field(name)
                 .map(Value::to_string)
@@ -223,7 +224,7 @@ impl Series {
 
         let measure = text("measure")?;
         let day = day_number(text("date")?.parse().ok()?);
-        if !DAYS.contains(&day) {
+        if !DAY_RANGE.contains(&day) {
             return None;
         }
 
@@ -231,7 +232,7 @@ impl Series {
             measure: Measure::iter().find(|known| known.name() == measure)?,
             day,
             source: text("source")?,
-            device: Device::named(&text("device").unwrap_or_default()),
+            device: Device::from_name(&text("device").unwrap_or_default()),
             offset: text("offset").unwrap_or_default(),
             samples: samples.to_vec(),
         };
@@ -243,15 +244,15 @@ impl Series {
     fn id(&self) -> String {
         format!(
             "{}-{}-{}",
-            date(self.day),
+            date_of_day(self.day),
             self.measure.name(),
-            Digest::of([&self.source]).short()
+            Digest::from_parts([&self.source]).short_hex()
         )
     }
 
     /// Its record with these samples, of which equal ones count once. It is skipped if they don't
     /// fit in a field.
-    pub(super) fn item(&self, mut samples: Vec<Sample>) -> Result<ImportItem, Skipped> {
+    pub(super) fn to_record(&self, mut samples: Vec<Sample>) -> Result<ImportItem, Skipped> {
         samples.sort_unstable();
         samples.dedup();
         let mut encoder = Encoder::default();
@@ -264,7 +265,7 @@ impl Series {
             reason,
         };
         if encoder.bytes.len() > VALUE_MAX_BYTES - LABEL_MAX_BYTES {
-            return Err(skipped(too_large("samples")));
+            return Err(skipped(value_too_large("samples")));
         }
 
         let values = || samples.iter().map(|sample| u64::from(sample.value));
@@ -277,9 +278,9 @@ impl Series {
             ("offset", Value::text(&self.offset)),
             ("measure", Value::text(self.measure.name())),
             ("source", Value::text(&self.source)),
-            ("device", Value::text(self.device.word())),
+            ("device", Value::text(self.device.as_str())),
             ("unit", Value::text(self.measure.unit())),
-            ("count", whole(count)),
+            ("count", integer_value(count)),
         ];
 
         match self.measure {
@@ -291,15 +292,15 @@ impl Series {
                 };
                 let mean = (values().sum::<u64>() + count / 2) / count;
                 for (name, figure) in [("mean", mean), ("min", min), ("max", max)] {
-                    fields.push((name, decimal(figure, scale)));
+                    fields.push((name, decimal_value(figure, scale)));
                 }
             }
             Measure::Steps | Measure::Sleep | Measure::InBed => {
                 let with_days = samples.into_iter().map(|sample| (sample, self.day));
-                let mut total = Total::of(self.measure);
+                let mut total = Total::new(self.measure);
                 total.add_source(with_days.collect(), self.day);
                 let sum = if self.measure == Measure::Steps {
-                    decimal(total.steps(), 0)
+                    decimal_value(total.steps(), 0)
                 } else {
                     total.hours()
                 };
@@ -308,7 +309,11 @@ impl Series {
         }
 
         fields.push(("samples", Value::Scalar(Scalar::Bytes(encoder.bytes))));
-        Ok(dated(&format!("{KIND}/{}", self.id()), self.day, fields))
+        Ok(dated_record(
+            &format!("{KIND}/{}", self.id()),
+            self.day,
+            fields,
+        ))
     }
 }
 
@@ -323,7 +328,7 @@ pub(super) struct Total {
 }
 
 impl Total {
-    pub(super) const fn of(measure: Measure) -> Self {
+    pub(super) const fn new(measure: Measure) -> Self {
         Self {
             measure,
             covered: BTreeMap::new(),
@@ -349,7 +354,7 @@ impl Total {
         });
 
         for (sample, its_day) in samples {
-            let seconds = self.cover(sample.time());
+            let seconds = self.cover(sample.interval());
             if its_day == day && !is_awake(&sample) {
                 self.sum = self.sum.saturating_add(match self.measure {
                     Measure::Steps => {
@@ -386,21 +391,21 @@ impl Total {
     }
 
     pub(super) fn hours(&self) -> Value {
-        decimal(self.sum.saturating_add(18) / 36, 2)
+        decimal_value(self.sum.saturating_add(18) / 36, 2)
     }
 }
 
-pub(super) fn whole(number: u64) -> Value {
+pub(super) fn integer_value(number: u64) -> Value {
     Value::Scalar(Scalar::Integer(number.into()))
 }
 
-fn decimal(coefficient: u64, scale: u8) -> Value {
+fn decimal_value(coefficient: u64, scale: u8) -> Value {
     Value::Scalar(Scalar::Decimal(Decimal::new(coefficient.into(), scale)))
 }
 
 /// A record with the field `date` and these others.
-pub(super) fn dated(path: &str, day: i32, fields: Vec<(&str, Value)>) -> ImportItem {
-    let day = value::Date::parse(&date(day).to_string())
+pub(super) fn dated_record(path: &str, day: i32, fields: Vec<(&str, Value)>) -> ImportItem {
+    let day = value::Date::parse(&date_of_day(day).to_string())
         .expect("each of the days has four digits in its year");
     let fields = [("date", Value::Scalar(Scalar::Date(day)))]
         .into_iter()
@@ -419,7 +424,7 @@ pub(super) fn dated(path: &str, day: i32, fields: Vec<(&str, Value)>) -> ImportI
 }
 
 /// The date that lies this many days after 1 January 1970.
-pub(super) fn date(day: i32) -> Date {
+pub(super) fn date_of_day(day: i32) -> Date {
     EPOCH.saturating_add(Span::new().days(day))
 }
 

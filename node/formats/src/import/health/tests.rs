@@ -6,9 +6,8 @@ use zip::{ZipWriter, write::SimpleFileOptions};
 
 use super::*;
 use crate::import::{
-    self, Archive, ImportItem, LooksLike, Records,
+    self, Archive, ImportItem, LooksLike, Records, field_text,
     limits::{HEALTH_NAMES_MAX, SNIFF_MAX_BYTES},
-    text_of,
 };
 
 /// A document type that is not well-formed, and declares an entity.
@@ -49,7 +48,7 @@ fn export(lines: &[&str]) -> String {
     export_in("+0100", lines)
 }
 
-fn read(file: &[u8]) -> Encoded {
+fn read(file: &[u8]) -> EncodedImport {
     import::read_encoded(file, Hints::default()).unwrap()
 }
 
@@ -67,7 +66,7 @@ fn home(exports: &[&str]) -> Vec<ImportItem> {
                         .1,
                 )
             };
-            Series::of_record(item.record.id.as_str(), field)
+            Series::from_record(item.record.id.as_str(), field)
         });
         for item in merge(read(export.as_bytes()).records, stored.collect())
             .unwrap()
@@ -89,7 +88,7 @@ fn figures(home: &[ImportItem], kind: &str, field: &str) -> String {
         Some(format!(
             "{}={}",
             &item.record.id.as_str()[9..10],
-            text_of(&item.fields, field)?
+            field_text(&item.fields, field)?
         ))
     };
     home.iter()
@@ -186,7 +185,7 @@ fn weights_become_kilograms_and_a_pulse_has_its_range() {
     );
 
     let pulse = ["offset", "unit", "count", "min", "max"]
-        .map(|field| text_of(&all[3].fields, field).unwrap());
+        .map(|field| field_text(&all[3].fields, field).unwrap());
     assert_eq!(pulse, ["+01:00", "bpm", "2", "61", "120"]);
     assert!(!all[3].record.to_string().to_lowercase().contains("watch"));
 }
@@ -234,7 +233,7 @@ fn what_is_left_out_is_said() {
         .as_bytes(),
     );
     assert_eq!(
-        text_of(&found.records.get(0).fields, "source").unwrap(),
+        field_text(&found.records.get(0).fields, "source").unwrap(),
         "&big;&amp;"
     );
 

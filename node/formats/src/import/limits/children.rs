@@ -20,15 +20,15 @@ pub(crate) const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
 const PROCESSOR_SECONDS: Allowance = Allowance {
     base: 30,
     per_mib: 30,
-    most: 1_800,
+    max: 1_800,
 };
 /// The limits of the child that reads records. While it works, a reader holds up to three times
 /// what it produces.
-pub(crate) const READING: Limits = Limits {
+pub(crate) const READER_LIMITS: Limits = Limits {
     memory_bytes: Allowance {
         base: 512 * MIB,
         per_mib: 192 * MIB,
-        most: 12_288 * MIB,
+        max: 12_288 * MIB,
     },
     processor_seconds: PROCESSOR_SECONDS,
     output_bytes: Allowance {
@@ -39,35 +39,35 @@ pub(crate) const READING: Limits = Limits {
 };
 /// The limits of the child that unpacks archives and summarises mail. It holds one member, in a
 /// buffer that doubles as it grows.
-pub(crate) const OPENING: Limits = Limits {
+pub(crate) const OPENER_LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(1_536 * MIB),
     processor_seconds: PROCESSOR_SECONDS,
     output_bytes: Allowance {
         base: 16 * MIB,
         per_mib: RATIO_MAX * MIB,
-        most: 2 * ARCHIVE_MAX_BYTES,
+        max: 2 * ARCHIVE_MAX_BYTES,
     },
     children: 4,
 };
 /// The limits of the child that reads the headers of a mailbox. A MiB of them takes a few
 /// milliseconds.
-pub(crate) const HEADING: Limits = Limits {
+pub(crate) const MAIL_HEADER_LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
     processor_seconds: Allowance {
         base: 10,
         per_mib: 2,
-        most: 120,
+        max: 120,
     },
     output_bytes: Allowance {
         base: 16 * MIB,
         per_mib: 8 * MIB,
-        most: 256 * MIB,
+        max: 256 * MIB,
     },
     children: 2,
 };
 /// The limits of the child that reads a paper. Anybody can mail one, so they don't grow with the
 /// file.
-pub(crate) const PAPER_READING: Limits = Limits {
+pub(crate) const PAPER_LIMITS: Limits = Limits {
     memory_bytes: Allowance::fixed(512 * MIB),
     processor_seconds: Allowance::fixed(10),
     output_bytes: Allowance::fixed(MIB),

@@ -3,7 +3,7 @@
 //! The provider confirms only the service, which forwards anybody's mail. So such a sender is never
 //! confirmed.
 
-use super::fields::{Fields, Mailbox};
+use super::fields::{HeaderFields, Mailbox};
 use crate::text::registered_domain;
 
 /// The domains of SimpleLogin, Proton Pass, addy.io, Firefox Relay, DuckDuckGo and 33mail, and
@@ -14,7 +14,7 @@ const SERVICES: &str = "simplelogin.co simplelogin.com simplelogin.fr simplelogi
     mozmail.com relay.firefox.com duck.com 33mail.com icloud.com privaterelay.appleid.com";
 /// The headers in which a service keeps the sender. They also mark one that forwards from the
 /// person's own domain.
-const ORIGINALS: [&str; 4] = [
+const ORIGINAL_FROM_HEADERS: [&str; 4] = [
     "x-simplelogin-original-from",
     "x-anonaddy-original-from-header",
     "x-anonaddy-original-sender",
@@ -22,14 +22,16 @@ const ORIGINALS: [&str; 4] = [
 ];
 
 /// Who wrote a mail that came through an alias service. Returns `None` for any other mail.
-pub(super) fn original(fields: &Fields<'_>) -> Option<Mailbox> {
+pub(super) fn original_sender(fields: &HeaderFields<'_>) -> Option<Mailbox> {
     let from = fields.mailbox("from")?;
     let (local, host) = from.address.rsplit_once('@')?;
     let is_at = |domain: &str| {
         host.strip_suffix(domain)
             .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
     };
-    let in_header = ORIGINALS.iter().find_map(|name| fields.mailbox(name));
+    let in_header = ORIGINAL_FROM_HEADERS
+        .iter()
+        .find_map(|name| fields.mailbox(name));
     if in_header.is_none()
         && fields.get("x-simplelogin-type").is_none()
         && !SERVICES.split_whitespace().any(is_at)
@@ -37,17 +39,17 @@ pub(super) fn original(fields: &Fields<'_>) -> Option<Mailbox> {
         return None;
     }
 
-    let (name, in_name) = split_name(&from.name);
+    let (name, in_name) = split_display_name(&from.name);
     let address = in_header
         .map(|in_header| in_header.address)
         .or(in_name)
-        .or_else(|| in_local_part(local))?;
+        .or_else(|| address_in_local_part(local))?;
     Mailbox::new(&address, name)
 }
 
 /// Splits `Shop - bills at shop.example`, `Shop 'bills(a)shop.example'` or
 /// `bills@shop.example [via Relay]`.
-fn split_name(display_name: &str) -> (&str, Option<String>) {
+fn split_display_name(display_name: &str) -> (&str, Option<String>) {
     let is_delimiter = |letter: char| letter.is_whitespace() || "'\"<>[](),".contains(letter);
     let split_at_mark = |mark: &str| {
         let (before, after) = display_name.rsplit_once(mark)?;
@@ -69,7 +71,7 @@ fn split_name(display_name: &str) -> (&str, Option<String>) {
 
 /// Reads `alias+bills=shop.example`, `ra+bills.at.shop.example+code` or
 /// `bills_at_shop_example_code`.
-fn in_local_part(local: &str) -> Option<String> {
+fn address_in_local_part(local: &str) -> Option<String> {
     let (before, after) = ["=", ".at.", "_at_"]
         .into_iter()
         .find_map(|mark| local.rsplit_once(mark))?;
@@ -95,7 +97,7 @@ fn in_local_part(local: &str) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use crate::import::mail::{Head, Provider};
+    use crate::import::mail::{HeaderSummary, Provider};
 
     #[test]
     fn companies_behind_an_alias_stay_apart_and_none_is_confirmed() {
@@ -108,11 +110,11 @@ mod tests {
                 "Authentication-Results: mx.post.example; dmarc=pass header.from={domain}\r\n\
                  From: {from}\r\nSubject: Your invoice\r\n{more}\r\n"
             );
-            let head = Head::parse(
+            let head = HeaderSummary::parse(
                 mail.as_bytes(),
-                &Provider::of("ana@post.example", "imap.post.example"),
+                &Provider::new("ana@post.example", "imap.post.example"),
             );
-            assert!(head.is_sound(), "{from}");
+            assert!(head.is_well_formed(), "{from}");
 
             head.company
                 .map(|company| (company.sender, company.proven))

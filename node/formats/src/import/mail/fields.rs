@@ -3,10 +3,10 @@
 use allod_protocol::model::time::Timestamp;
 use mail_parser::{HeaderValue, parsers::MessageStream};
 
-use crate::time_text::known_time;
+use crate::time_text::format_sortable;
 
 /// The most bytes in an address.
-pub(super) const ADDRESS_MAX: usize = 120;
+pub(super) const ADDRESS_MAX_BYTES: usize = 120;
 
 /// An address, and the name that is shown for it.
 pub(super) struct Mailbox {
@@ -21,7 +21,7 @@ impl Mailbox {
         let is_plain = address
             .chars()
             .all(|letter| letter.is_alphanumeric() || "@.-_+='".contains(letter));
-        (is_plain && address.len() <= ADDRESS_MAX).then(|| Self {
+        (is_plain && address.len() <= ADDRESS_MAX_BYTES).then(|| Self {
             address: address.to_ascii_lowercase(),
             name: name.to_owned(),
         })
@@ -29,7 +29,7 @@ impl Mailbox {
 }
 
 /// The undecoded header fields of a mail.
-pub(super) struct Fields<'m> {
+pub(super) struct HeaderFields<'m> {
     /// Each field's name and all its bytes, from the top.
     all: Vec<(&'m [u8], &'m [u8])>,
     /// Whether the empty line was reached. Otherwise more fields may hide behind a broken one, or
@@ -37,8 +37,8 @@ pub(super) struct Fields<'m> {
     pub(super) is_complete: bool,
 }
 
-impl<'m> Fields<'m> {
-    pub(super) fn of(mail: &'m [u8]) -> Self {
+impl<'m> HeaderFields<'m> {
+    pub(super) fn parse(mail: &'m [u8]) -> Self {
         let mut all = Vec::with_capacity(32);
         let mut start = 0;
         // A line that begins with a blank continues the field before it.
@@ -62,7 +62,7 @@ impl<'m> Fields<'m> {
     }
 
     /// The undecoded values of the fields of this name, each with its index from the top.
-    pub(super) fn raw(&self, name: &'static str) -> impl Iterator<Item = (usize, String)> {
+    pub(super) fn raw_values(&self, name: &'static str) -> impl Iterator<Item = (usize, String)> {
         let named = self
             .all
             .iter()
@@ -78,8 +78,8 @@ impl<'m> Fields<'m> {
     }
 
     /// The undecoded value of a field that stands exactly once.
-    pub(super) fn only(&self, name: &'static str) -> Option<String> {
-        let mut values = self.raw(name);
+    pub(super) fn unique_value(&self, name: &'static str) -> Option<String> {
+        let mut values = self.raw_values(name);
         let (_, value) = values.next()?;
         values.next().is_none().then_some(value)
     }
@@ -100,7 +100,7 @@ impl<'m> Fields<'m> {
     }
 
     /// The decoded value in lower case. It is empty if there is no such header.
-    pub(super) fn text(&self, name: &str) -> String {
+    pub(super) fn lowercase(&self, name: &str) -> String {
         self.get(name).unwrap_or_default().to_lowercase()
     }
 
@@ -131,23 +131,23 @@ impl<'m> Fields<'m> {
     }
 
     /// When the author says that it was written.
-    pub(super) fn written(&self) -> Option<String> {
-        time(&self.get("date")?)
+    pub(super) fn written_at(&self) -> Option<String> {
+        parse_time(&self.get("date")?)
     }
 
     /// When the last server took it.
-    pub(super) fn received(&self) -> Option<String> {
-        time(self.get("received")?.rsplit_once(';')?.1)
+    pub(super) fn received_at(&self) -> Option<String> {
+        parse_time(self.get("received")?.rsplit_once(';')?.1)
     }
 }
 
 /// Converts a header's date to RFC 3339. Only the years from 1980 to 2100 are accepted.
-fn time(text: &str) -> Option<String> {
+fn parse_time(text: &str) -> Option<String> {
     let parsed = MessageStream::new(format!("{text}\n").as_bytes())
         .parse_date()
         .into_datetime()?;
     let at = Some(parsed.to_timestamp()).filter(|at| (315_532_800..4_102_444_800).contains(at))?;
-    Some(known_time(Timestamp::from_millis(
+    Some(format_sortable(Timestamp::from_millis(
         at.unsigned_abs() * 1_000,
     )))
 }

@@ -178,16 +178,16 @@ const OWN: &str = "Authentication-Results: mx.post.example; dmarc=pass header.fr
 const ENTRY: &str = "Received: from out.shop.example (out.shop.example\n [203.0.113.5]) by mx.post.example; 2 Mar 2024\n";
 const INNER: &str = "Received: from mx.post.example ([10.0.0.2]) by store.post.example with LMTP\n";
 
-fn head_at(host: &str, headers: &str) -> Head {
-    let head = Head::parse(
+fn head_at(host: &str, headers: &str) -> HeaderSummary {
+    let head = HeaderSummary::parse(
         format!("{headers}\n").as_bytes(),
-        &Provider::of("ana@post.example", host),
+        &Provider::new("ana@post.example", host),
     );
-    assert!(head.is_sound(), "{head:?}");
+    assert!(head.is_well_formed(), "{head:?}");
     head
 }
 
-fn head(headers: &str) -> Head {
+fn head(headers: &str) -> HeaderSummary {
     head_at("imap.post.example", headers)
 }
 
@@ -367,22 +367,23 @@ fn a_head_tells_threads_robots_and_copies_apart() {
 #[test]
 fn a_child_cannot_confirm_another_domain_or_send_another_count_of_heads() {
     let real = head(&format!("{OWN}From: info@shop.example\n"));
-    let received = |heads: &[&Head]| {
+    let received = |heads: &[&HeaderSummary]| {
         let frames: Vec<_> = heads
             .iter()
             .map(|head| serde_json::to_vec(head).unwrap())
             .collect();
-        let sent =
-            allod_platform::sandbox::sent(&frames.iter().map(Vec::as_slice).collect::<Vec<_>>());
-        Heads::receive(HEADS.replay(&sent, b""), 1).is_ok()
+        let sent = allod_platform::sandbox::encode_frames(
+            &frames.iter().map(Vec::as_slice).collect::<Vec<_>>(),
+        );
+        HeaderReader::receive(HEADERS_JOB.replay(&sent, b""), 1).is_ok()
     };
     assert!(received(&[&real]));
     assert!(!received(&[]) && !received(&[&real, &real]));
-    assert!(!received(&[&Head {
+    assert!(!received(&[&HeaderSummary {
         confirmed: "bank.example".to_owned(),
         ..real.clone()
     }]));
-    assert!(!received(&[&Head {
+    assert!(!received(&[&HeaderSummary {
         subject: "\u{1b}[2J".to_owned(),
         ..real
     }]));

@@ -6,7 +6,7 @@ use crate::import::csv::entries::Entry;
 
 /// The words that Dutch and other banks put between slashes: `/IBAN/NL00…/NAME/Molenaar/REMI/Nieuwe
 /// band`.
-const WORDS: [&str; 27] = [
+const KEYWORDS: [&str; 27] = [
     "ACCW", "ADDR", "BBAN", "BENM", "BIC", "CHGS", "CNTP", "CREF", "CSID", "EREF", "EXCH", "IBAN",
     "ID", "IREF", "ISDT", "MARF", "NAME", "OCMT", "ORDP", "PREF", "PURP", "REMI", "RTRN", "TRTP",
     "ULTB", "ULTC", "ULTD",
@@ -22,13 +22,13 @@ const LABELS: [(&str, &str); 7] = [
     ("KENMERK:", "/EREF/"),
 ];
 /// The words with which German banks divide the purpose of a SEPA payment: `MREF+0815SVWZ+Beitrag`.
-const SEPA_WORDS: [&str; 12] = [
+const SEPA_KEYWORDS: [&str; 12] = [
     "EREF+", "KREF+", "MREF+", "CRED+", "DEBT+", "COAM+", "OAMT+", "SVWZ+", "ABWA+", "ABWE+",
     "IBAN+", "BIC+",
 ];
 
 /// Adds what the lines of a `:86:` say to a payment. `is_out` says whether it is money out.
-pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
+pub(super) fn parse_details(lines: &[&str], is_out: bool, entry: &mut Entry) {
     let whole = lines.concat();
     let whole = whole.trim();
     let rest = whole
@@ -36,12 +36,13 @@ pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
         .filter(|(code, _)| code.parse::<u16>().is_ok())
         .map_or(whole, |(_, rest)| rest);
     if let Some(parts) = whole.get(3..).and_then(|rest| rest.strip_prefix('?')) {
-        return numbered(parts, '?', entry);
+        return parse_numbered_parts(parts, '?', entry);
     }
 
     // The whole text identifies the payment, so that it matches stored ones however well it is
     // parsed.
-    entry.told_by = Some(whole.to_owned()).filter(|text| text.contains(char::is_alphanumeric));
+    entry.identifying_text =
+        Some(whole.to_owned()).filter(|text| text.contains(char::is_alphanumeric));
     let words = lines
         .iter()
         .flat_map(|line| line.split_whitespace())
@@ -54,23 +55,25 @@ pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
             b'0'..=b'9',
             ..,
         ] => {
-            numbered(&rest[1..], char::from(*mark), entry);
+            parse_numbered_parts(&rest[1..], char::from(*mark), entry);
         }
-        _ if word_at(rest).is_some() || rest.contains("/NAME/") => slashed(rest, is_out, entry),
+        _ if leading_keyword(rest).is_some() || rest.contains("/NAME/") => {
+            parse_keyword_parts(rest, is_out, entry)
+        }
         _ if words.contains("IBAN:") && words.contains("NAAM:") => {
             let text = LABELS
                 .iter()
                 .fold(words, |text, (label, word)| text.replace(label, word));
-            slashed(&format!("/TRTP/{text}"), is_out, entry);
+            parse_keyword_parts(&format!("/TRTP/{text}"), is_out, entry);
         }
         _ => {
-            entry.text("description", &words);
+            entry.add_text("description", &words);
         }
     }
 }
 
 /// The numbered parts of German, Austrian and Polish banks: `105?00Lastschrift?20Miete?32Lindner`.
-fn numbered(parts: &str, mark: char, entry: &mut Entry) {
+fn parse_numbered_parts(parts: &str, mark: char, entry: &mut Entry) {
     let joined = |numbers: &[&str], between: &str| {
         let parts = parts
             .split(mark)
@@ -85,7 +88,10 @@ fn numbered(parts: &str, mark: char, entry: &mut Entry) {
     let purpose = joined(&["2", "6"], "");
     let after_keyword = |keyword: &str| {
         let (_, rest) = purpose.split_once(keyword)?;
-        let next_keyword = SEPA_WORDS.iter().filter_map(|next| rest.find(next)).min();
+        let next_keyword = SEPA_KEYWORDS
+            .iter()
+            .filter_map(|next| rest.find(next))
+            .min();
         Some(&rest[..next_keyword.unwrap_or(rest.len())])
     };
 
@@ -96,20 +102,20 @@ fn numbered(parts: &str, mark: char, entry: &mut Entry) {
     ];
     let account = accounts.iter().find(|account| !account.trim().is_empty());
     entry
-        .text("booking_text", &joined(&["00"], ""))
-        .text("description", &joined(&["2", "6"], " "))
-        .text("counterparty_bank", &joined(&["30"], ""))
-        .text("counterparty_account", account.map_or("", String::as_str))
-        .text("counterparty", &joined(&["32", "33"], ""))
-        .text("end_to_end_id", after_keyword("EREF+").unwrap_or_default())
-        .text("mandate", after_keyword("MREF+").unwrap_or_default())
-        .text("creditor_id", after_keyword("CRED+").unwrap_or_default());
+        .add_text("booking_text", &joined(&["00"], ""))
+        .add_text("description", &joined(&["2", "6"], " "))
+        .add_text("counterparty_bank", &joined(&["30"], ""))
+        .add_text("counterparty_account", account.map_or("", String::as_str))
+        .add_text("counterparty", &joined(&["32", "33"], ""))
+        .add_text("end_to_end_id", after_keyword("EREF+").unwrap_or_default())
+        .add_text("mandate", after_keyword("MREF+").unwrap_or_default())
+        .add_text("creditor_id", after_keyword("CRED+").unwrap_or_default());
 }
 
 /// The known word with which a text begins, as in `/NAME/…`.
-fn word_at(text: &str) -> Option<&'static str> {
+fn leading_keyword(text: &str) -> Option<&'static str> {
     let text = text.strip_prefix('/')?;
-    WORDS.into_iter().find(|word| {
+    KEYWORDS.into_iter().find(|word| {
         text.strip_prefix(word)
             .is_some_and(|rest| rest.starts_with('/'))
     })
@@ -117,12 +123,12 @@ fn word_at(text: &str) -> Option<&'static str> {
 
 /// Splits a text into each known word and its value, which may contain slashes. Any leading text
 /// comes first.
-fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
+fn split_at_keywords(text: &str) -> Vec<(&'static str, &str)> {
     let mut parts = Vec::new();
     let mut keyword = "";
     let mut start = 0;
     for (offset, _) in text.match_indices('/') {
-        if let Some(next) = word_at(&text[offset..])
+        if let Some(next) = leading_keyword(&text[offset..])
             && offset >= start
         {
             parts.push((keyword, &text[start..offset]));
@@ -136,7 +142,7 @@ fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
 }
 
 /// Adds the parts of a text such as `/NAME/Molenaar/REMI/Nieuwe band` to a payment.
-fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
+fn parse_keyword_parts(text: &str, is_out: bool, entry: &mut Entry) {
     let mut party = "";
     let mut own_side = if is_out { "ORDP" } else { "BENM" };
     // A returned payment names only the party of the original.
@@ -144,7 +150,7 @@ fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
         own_side = "ULT";
     }
 
-    for (word, value) in between_slashes(text) {
+    for (word, value) in split_at_keywords(text) {
         if matches!(word, "BENM" | "ORDP" | "ULTB" | "ULTC" | "ULTD") {
             party = word;
         }
@@ -166,23 +172,23 @@ fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
                 let last = last.strip_suffix('/').unwrap_or(last);
                 parts.extend(last.rsplit_once('/').map_or([last, ""], <[&str; 2]>::from));
                 for (field, part) in fields.into_iter().zip(parts) {
-                    entry.text(field, part);
+                    entry.add_text(field, part);
                 }
                 continue;
             }
-            "NAME" if is_other_side => entry.text("counterparty", plain),
-            "IBAN" | "BBAN" if is_other_side => entry.text("counterparty_account", plain),
-            "BIC" if is_other_side => entry.text("counterparty_bank", plain),
+            "NAME" if is_other_side => entry.add_text("counterparty", plain),
+            "IBAN" | "BBAN" if is_other_side => entry.add_text("counterparty_account", plain),
+            "BIC" if is_other_side => entry.add_text("counterparty_bank", plain),
             "REMI" => {
                 let forms = ["USTD//", "STRD/CUR/", "STRD/ISO/"];
                 let stripped = forms.iter().find_map(|form| plain.strip_prefix(form));
-                entry.text("description", stripped.unwrap_or(plain))
+                entry.add_text("description", stripped.unwrap_or(plain))
             }
-            "TRTP" | "" => entry.text("booking_text", plain),
-            "MARF" => entry.text("mandate", plain),
-            "CSID" => entry.text("creditor_id", plain),
-            "EREF" => entry.text("end_to_end_id", plain),
-            other => entry.text(&format!("details.{}", other.to_lowercase()), plain),
+            "TRTP" | "" => entry.add_text("booking_text", plain),
+            "MARF" => entry.add_text("mandate", plain),
+            "CSID" => entry.add_text("creditor_id", plain),
+            "EREF" => entry.add_text("end_to_end_id", plain),
+            other => entry.add_text(&format!("details.{}", other.to_lowercase()), plain),
         };
     }
 }

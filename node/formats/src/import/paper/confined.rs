@@ -1,21 +1,21 @@
 //! Reads a paper in the sandbox.
 //!
-//! The child sends a [`Reading`] as JSON each time that it knows more, and the last one counts. So
-//! a page that kills the parser does not cost what was read before it. The node computes the
-//! fingerprint itself.
+//! The child sends a [`PaperContent`] as JSON each time that it knows more, and the last one
+//! counts. So a page that kills the parser does not cost what was read before it. The node computes
+//! the fingerprint itself.
 
 use std::io::{self, Cursor, Read, Seek};
 
 use allod_platform::sandbox::{Job, Parent, Stopped, Stream};
 
-use super::{Paper, Reading, imported, parse};
+use super::{Paper, PaperContent, parse, to_import_result};
 use crate::import::{
-    Encoded, Format, Hints, ImportError,
-    limits::{PAPER_MAX_BYTES, PAPER_READING, PAPER_TEXT_MAX_BYTES},
+    EncodedImport, Format, Hints, ImportError,
+    limits::{PAPER_LIMITS, PAPER_MAX_BYTES, PAPER_TEXT_MAX_BYTES},
 };
 
 /// The sandbox job that reads one paper.
-pub static PAPER: Job = Job::new("paper", PAPER_READING, work);
+pub static PAPER_JOB: Job = Job::new("paper", PAPER_LIMITS, run_in_child);
 
 /// A reading as JSON, in which each byte of the text may be escaped.
 const READING_MAX_BYTES: usize = 3 * PAPER_TEXT_MAX_BYTES;
@@ -32,20 +32,22 @@ pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
         return Ok(None);
     }
 
-    let stream = PAPER.run(&(), Cursor::new(bytes), Some(bytes.len() as u64));
+    let stream = PAPER_JOB.run(&(), Cursor::new(bytes), Some(bytes.len() as u64));
     let last = match stream.and_then(receive) {
         Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
         last => last.unwrap_or_default(),
     };
-    Ok(Paper::of(bytes, name, last))
+    Ok(Paper::from_file(bytes, name, last))
 }
 
 /// Reads and validates the last reading that a child sent before it ended or was stopped.
-pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Option<(Format, Reading)>, Stopped> {
+pub fn receive(
+    mut stream: Stream<impl Read + Seek>,
+) -> Result<Option<(Format, PaperContent)>, Stopped> {
     let mut last = None;
     loop {
-        match stream.next_json::<(Format, Reading)>(READING_MAX_BYTES) {
-            Ok(Some((format, reading))) => last = Some((format, reading.checked())),
+        match stream.next_json::<(Format, PaperContent)>(READING_MAX_BYTES) {
+            Ok(Some((format, reading))) => last = Some((format, reading.sanitised())),
             Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
             Ok(None) | Err(_) => return Ok(last),
         }
@@ -56,18 +58,18 @@ pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Option<(Format, R
 pub(in crate::import) fn import_confined(
     bytes: &[u8],
     hints: &Hints<'_>,
-) -> Result<Encoded, ImportError> {
+) -> Result<EncodedImport, ImportError> {
     let paper = read(bytes, hints.name).map_err(|why| ImportError::Stopped {
         file: hints.name.to_owned(),
         why,
     })?;
-    imported(bytes, paper)
+    to_import_result(bytes, paper)
 }
 
-fn work(parent: &Parent) -> io::Result<()> {
+fn run_in_child(parent: &Parent) -> io::Result<()> {
     let mut sent = Ok(());
     // The bytes of a frame wait in a buffer, where they would be lost with the child.
-    parse(&parent.whole_file()?, &mut |format, reading| {
+    parse(&parent.read_whole_file()?, &mut |format, reading| {
         sent = parent
             .send_json(&(format, reading))
             .and_then(|()| parent.flush());

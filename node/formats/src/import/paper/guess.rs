@@ -15,13 +15,13 @@ use allod_protocol::model::value::{Date, Decimal};
 
 use self::{
     labels::Role,
-    values::{Day, Money},
+    values::{Money, WrittenDate},
 };
 use super::{
-    Category, Reading, Subtype, iban,
+    Category, PaperContent, Subtype, iban,
     rows::{self, Cell, Row},
 };
-use crate::import::cell_parsing::plain_number;
+use crate::import::cell_parsing::parse_plain_number;
 
 /// A paper names itself within this many rows, in a cell of at most this many words.
 const HEAD_ROWS: usize = 40;
@@ -41,32 +41,32 @@ const LEGAL_FORMS: [&str; 28] = [
 ];
 
 /// Guesses what the rows of a paper say. One that is not a bill has only its text.
-pub(super) fn reading(rows: &[Row]) -> Reading {
-    let sheet = Sheet::of(rows);
-    let text = rows::text(rows);
+pub(super) fn guess_content(rows: &[Row]) -> PaperContent {
+    let sheet = LabelledRows::new(rows);
+    let text = rows::to_text(rows);
     // A reminder is often a letter, with its amount in a sentence.
     let is_reminder = sheet.subtype() == Some(Subtype::Reminder);
     let mut total = sheet.total();
     let mut category = sheet.category();
     if is_reminder {
-        total = total.or_else(|| mail::billed(&text));
+        total = total.or_else(|| mail::find_billed_amount(&text));
         category = category.or(Some(Category::Bill));
     }
 
     let (Some(category), Some(total)) = (category, total) else {
-        return Reading {
+        return PaperContent {
             text,
-            ..Reading::default()
+            ..PaperContent::default()
         };
     };
-    Reading {
+    PaperContent {
         author: sheet.author(),
-        ..sheet.reading(category, total, text)
+        ..sheet.to_content(category, total, text)
     }
 }
 
 /// The rows of a paper, and the labels in them in the order of reading.
-struct Sheet<'r> {
+struct LabelledRows<'r> {
     rows: &'r [Row],
     labels: Vec<Label<'r>>,
 }
@@ -78,12 +78,12 @@ struct Label<'r> {
     column: usize,
     cell: &'r Cell,
     /// Its bytes in the text of the cell.
-    place: Range<usize>,
+    range: Range<usize>,
 }
 
 impl Label<'_> {
     /// How many words its cell has, besides numbers and days.
-    fn words(&self) -> usize {
+    fn word_count(&self) -> usize {
         self.cell
             .text
             .split_whitespace()
@@ -92,16 +92,16 @@ impl Label<'_> {
     }
 
     /// Whether the number behind it is that of an earlier invoice, as behind "replaces invoice".
-    fn names_the_replaced(&self) -> bool {
-        let words = self.cell.text[self.place.clone()].to_lowercase();
+    fn refers_to_replaced(&self) -> bool {
+        let words = self.cell.text[self.range.clone()].to_lowercase();
         ["replace", "remplace", "ersetzt", "vervangt", "sostituisce"]
             .iter()
             .any(|verb| words.contains(verb))
     }
 }
 
-impl<'r> Sheet<'r> {
-    fn of(rows: &'r [Row]) -> Self {
+impl<'r> LabelledRows<'r> {
+    fn new(rows: &'r [Row]) -> Self {
         let mut labels = Vec::new();
         for (row, cells) in rows.iter().enumerate() {
             for (column, cell) in cells.iter().enumerate() {
@@ -111,7 +111,7 @@ impl<'r> Sheet<'r> {
                         row,
                         column,
                         cell,
-                        place,
+                        range: place,
                     });
                 }
             }
@@ -120,7 +120,7 @@ impl<'r> Sheet<'r> {
     }
 
     /// Gathers the other values of a bill whose category and total are known.
-    fn reading(&self, category: Category, total: Money, text: String) -> Reading {
+    fn to_content(&self, category: Category, total: Money, text: String) -> PaperContent {
         let is_credit = category == Category::CreditNote || total.amount.is_negative();
         let currency = values::currency_code(total.currency, &text);
         let is_month_first = self.is_month_first().unwrap_or(currency == Some("USD"));
@@ -146,13 +146,13 @@ impl<'r> Sheet<'r> {
             total.amount
         };
         let payable = self
-            .left()
+            .remaining_amount()
             .filter(|rest| *rest != total.amount && (!is_credit || *rest == Decimal::new(0, 0)));
         let due = self
-            .days(Role::Due, is_month_first)
+            .labelled_dates(Role::Due, is_month_first)
             .find(|due| Some(*due) >= date);
 
-        let mut reading = Reading {
+        let mut reading = PaperContent {
             category,
             subtype,
             refers_to,
@@ -162,36 +162,39 @@ impl<'r> Sheet<'r> {
             amount: Some(amount),
             payable,
             currency: currency.map(str::to_owned),
-            iban: iban::list(text.lines().flat_map(iban::find)),
-            direct_debit: self.labelled(Role::Collected).next().is_some(),
+            iban: iban::join_valid(text.lines().flat_map(iban::find)),
+            direct_debit: self.labels_with_role(Role::Collected).next().is_some(),
             text,
-            ..Reading::default()
+            ..PaperContent::default()
         };
 
-        for label in self.labelled(Role::Discount).take(super::DISCOUNTS_MAX) {
-            let line = rows::text(&self.rows[label.row..=label.row]);
+        for label in self
+            .labels_with_role(Role::Discount)
+            .take(super::DISCOUNTS_MAX)
+        {
+            let line = rows::to_text(&self.rows[label.row..=label.row]);
             add_discount(&mut reading, &line, is_month_first);
         }
         reading
     }
 
     /// What the paper says is left to pay. It is negative if the company owes money.
-    fn left(&self) -> Option<Decimal> {
-        if self.labelled(Role::Paid).next().is_some() {
+    fn remaining_amount(&self) -> Option<Decimal> {
+        if self.labels_with_role(Role::Paid).next().is_some() {
             return Some(Decimal::new(0, 0));
         }
 
         let stated = self
-            .largest(&[Role::Left])
-            .or_else(|| self.largest(&[Role::Payable]));
+            .largest_amount(&[Role::Left])
+            .or_else(|| self.largest_amount(&[Role::Payable]));
         match stated {
             Some(stated) => Some(stated.amount),
-            None => Some(as_negative(self.largest(&[Role::Refund])?.amount)),
+            None => Some(as_negative(self.largest_amount(&[Role::Refund])?.amount)),
         }
     }
 
     fn subtype(&self) -> Option<Subtype> {
-        self.head().find_map(|label| match label.role {
+        self.top_labels().find_map(|label| match label.role {
             Role::Correction => Some(Subtype::Correction),
             Role::Reminder if self.is_reminder_heading(label) => Some(Subtype::Reminder),
             _ => None,
@@ -202,30 +205,30 @@ impl<'r> Sheet<'r> {
     /// or with the number of a bill.
     fn is_reminder_heading(&self, label: &Label<'r>) -> bool {
         let text = &label.cell.text;
-        let word_count = label.words();
+        let word_count = label.word_count();
         if word_count > HEADING_WORDS_MAX {
             return false;
         }
 
-        let is_vague = VAGUE_REMINDERS.contains(&text[label.place.clone()].to_lowercase().as_str());
+        let is_vague = VAGUE_REMINDERS.contains(&text[label.range.clone()].to_lowercase().as_str());
         if !is_vague || word_count <= 2 {
             return true;
         }
-        self.head()
+        self.top_labels()
             .filter(|other| std::ptr::eq(other.cell, label.cell))
             .filter(|other| matches!(other.role, Role::Bill | Role::Reference))
-            .any(|other| reference(&text[other.place.end..]).is_some())
+            .any(|other| parse_reference(&text[other.range.end..]).is_some())
     }
 
     /// What the largest heading says. Without one, the label of an invoice's number or date will
     /// do.
     fn category(&self) -> Option<Category> {
-        let headings = self.head().filter(|label| {
-            let is_short = label.words() <= HEADING_WORDS_MAX;
+        let headings = self.top_labels().filter(|label| {
+            let is_short = label.word_count() <= HEADING_WORDS_MAX;
             match label.role {
                 Role::Bill | Role::Correction => is_short,
                 Role::Reference | Role::Issued => true,
-                Role::CreditNote | Role::NoBill => is_short && label.place.start == 0,
+                Role::CreditNote | Role::NoBill => is_short && label.range.start == 0,
                 _ => false,
             }
         });
@@ -239,16 +242,16 @@ impl<'r> Sheet<'r> {
     }
 
     fn total(&self) -> Option<Money> {
-        self.largest(&[Role::Gross])
-            .or_else(|| self.largest(&[Role::Total, Role::Payable, Role::Left]))
+        self.largest_amount(&[Role::Gross])
+            .or_else(|| self.largest_amount(&[Role::Total, Role::Payable, Role::Left]))
     }
 
     /// The largest amount with such a label, since the totals of a bill's parts are smaller than
     /// its own.
-    fn largest(&self, roles: &[Role]) -> Option<Money> {
+    fn largest_amount(&self, roles: &[Role]) -> Option<Money> {
         let amounts = roles
             .iter()
-            .flat_map(|role| self.labelled(*role))
+            .flat_map(|role| self.labels_with_role(*role))
             .flat_map(|label| self.amounts_for(label));
         amounts.max_by_key(|money| {
             let magnitude = money.amount.millionths().map(i128::unsigned_abs);
@@ -258,7 +261,7 @@ impl<'r> Sheet<'r> {
 
     /// The amounts after a label, or else those below it.
     fn amounts_for(&self, label: &Label<'r>) -> Vec<Money> {
-        let after = values::amounts(&self.behind(label).collect::<Vec<_>>().join("\t"));
+        let after = values::find_amounts(&self.texts_after(label).collect::<Vec<_>>().join("\t"));
         if !after.is_empty() {
             return after;
         }
@@ -266,8 +269,8 @@ impl<'r> Sheet<'r> {
         // An amount below counts only if it stands alone in its cell, with at most a currency.
         let count_letters =
             |cell: &str| cell.chars().filter(|letter| letter.is_alphabetic()).count();
-        match self.below(label) {
-            Some(cell) if count_letters(cell) <= 3 => values::amounts(cell),
+        match self.text_below(label) {
+            Some(cell) if count_letters(cell) <= 3 => values::find_amounts(cell),
             _ => Vec::new(),
         }
     }
@@ -278,7 +281,7 @@ impl<'r> Sheet<'r> {
             .rows
             .iter()
             .flatten()
-            .flat_map(|cell| values::days(&cell.text));
+            .flat_map(|cell| values::find_dates(&cell.text));
         days.find(|day| day.day_first.is_some() != day.month_first.is_some())
             .map(|day| day.day_first.is_none())
     }
@@ -288,19 +291,19 @@ impl<'r> Sheet<'r> {
     fn date(&self, is_month_first: bool) -> Option<Date> {
         let labelled = [Role::Issued, Role::Date]
             .into_iter()
-            .flat_map(|role| self.days(role, is_month_first));
-        let headings = self.head().filter(|label| {
+            .flat_map(|role| self.labelled_dates(role, is_month_first));
+        let headings = self.top_labels().filter(|label| {
             matches!(
                 label.role,
                 Role::Bill | Role::CreditNote | Role::Correction | Role::Reference
             )
         });
         let beside = headings
-            .flat_map(|label| self.behind(label))
-            .filter_map(|text| first_day(text, is_month_first));
+            .flat_map(|label| self.texts_after(label))
+            .filter_map(|text| first_date(text, is_month_first));
         let rows_with_other_days: Vec<_> = self
-            .labelled(Role::Due)
-            .chain(self.labelled(Role::OtherDay))
+            .labels_with_role(Role::Due)
+            .chain(self.labels_with_role(Role::OtherDay))
             .map(|label| label.row)
             .collect();
 
@@ -312,27 +315,27 @@ impl<'r> Sheet<'r> {
             .filter(|(row, _)| !rows_with_other_days.contains(row));
         let unlabelled = rows
             .flat_map(|(_, row)| row)
-            .filter_map(|cell| first_day(&cell.text, is_month_first));
+            .filter_map(|cell| first_date(&cell.text, is_month_first));
         labelled.chain(beside).chain(unlabelled).next()
     }
 
-    fn days(&self, role: Role, is_month_first: bool) -> impl Iterator<Item = Date> {
-        let day = move |text| first_day(text, is_month_first);
-        self.labelled(role)
-            .filter_map(move |label| self.near(label).find_map(day))
+    fn labelled_dates(&self, role: Role, is_month_first: bool) -> impl Iterator<Item = Date> {
+        let day = move |text| first_date(text, is_month_first);
+        self.labels_with_role(role)
+            .filter_map(move |label| self.texts_near(label).find_map(day))
     }
 
     /// The numbers of bills that it names. Its own comes before that of the bill which it corrects
     /// or credits.
     fn references(&self) -> impl Iterator<Item = String> {
         let is_heading =
-            |label: &&Label<'r>| label.role == Role::Correction && !label.names_the_replaced();
+            |label: &&Label<'r>| label.role == Role::Correction && !label.refers_to_replaced();
         let headings = self
-            .labelled(Role::CreditNote)
+            .labels_with_role(Role::CreditNote)
             .chain(self.labels.iter().filter(is_heading));
         let others = [Role::Reference, Role::Bill, Role::Correction]
             .into_iter()
-            .flat_map(|role| self.labelled(role));
+            .flat_map(|role| self.labels_with_role(role));
         headings
             .chain(others)
             .filter(|label| label.role == Role::Reference || label.row < HEAD_ROWS)
@@ -341,31 +344,31 @@ impl<'r> Sheet<'r> {
 
     /// The number that stands after a label or below it.
     fn reference_for(&self, label: &Label<'r>) -> Option<String> {
-        let rest_of_cell = &label.cell.text[label.place.end..];
+        let rest_of_cell = &label.cell.text[label.range.end..];
         let after_number_sign = rest_of_cell.split_once(['°', '#']).map(|(_, rest)| rest);
         // Below a heading stands an address more often than a number.
         let below = self
-            .below(label)
+            .text_below(label)
             .filter(|text| label.role == Role::Reference || !text.trim().contains(' '));
-        self.behind(label)
+        self.texts_after(label)
             .take(2)
             .chain(after_number_sign)
             .chain(below)
-            .find_map(reference)
+            .find_map(parse_reference)
     }
 
     /// The first name of a company that is not marked as the customer's, or else the words with
     /// which the paper begins.
     fn author(&self) -> Option<String> {
         let buyers = self
-            .labelled(Role::Buyer)
-            .flat_map(|label| self.near(label));
-        let buyers: Vec<String> = buyers.filter_map(company).collect();
+            .labels_with_role(Role::Buyer)
+            .flat_map(|label| self.texts_near(label));
+        let buyers: Vec<String> = buyers.filter_map(find_company_name).collect();
         let mut companies = self
             .rows
             .iter()
             .flatten()
-            .filter_map(|cell| company(&cell.text));
+            .filter_map(|cell| find_company_name(&cell.text));
 
         let first = self
             .rows
@@ -384,22 +387,24 @@ impl<'r> Sheet<'r> {
             .or(first.map(str::to_owned))
     }
 
-    fn head(&self) -> impl Iterator<Item = &Label<'r>> {
+    fn top_labels(&self) -> impl Iterator<Item = &Label<'r>> {
         self.labels.iter().take_while(|label| label.row < HEAD_ROWS)
     }
 
-    fn labelled(&self, role: Role) -> impl Iterator<Item = &Label<'r>> {
+    fn labels_with_role(&self, role: Role) -> impl Iterator<Item = &Label<'r>> {
         self.labels.iter().filter(move |label| label.role == role)
     }
 
     /// The rest of a label's cell, the next cell, and the one below.
-    fn near(&self, label: &Label<'r>) -> impl Iterator<Item = &'r str> {
-        self.behind(label).take(2).chain(self.below(label))
+    fn texts_near(&self, label: &Label<'r>) -> impl Iterator<Item = &'r str> {
+        self.texts_after(label)
+            .take(2)
+            .chain(self.text_below(label))
     }
 
     /// The rest of a label's cell, and the cells of its row up to one that begins with another
     /// label.
-    fn behind(&self, label: &Label<'r>) -> impl Iterator<Item = &'r str> {
+    fn texts_after(&self, label: &Label<'r>) -> impl Iterator<Item = &'r str> {
         let position = (label.row, label.column);
         let first_later = self
             .labels
@@ -407,15 +412,15 @@ impl<'r> Sheet<'r> {
         let next = self.labels[first_later..]
             .iter()
             .take_while(|other| other.row == label.row)
-            .find(|other| other.place.start == 0);
+            .find(|other| other.range.start == 0);
         let row = &self.rows[label.row];
         let cells = &row[label.column + 1..next.map_or(row.len(), |next| next.column)];
-        [&label.cell.text[label.place.end..]]
+        [&label.cell.text[label.range.end..]]
             .into_iter()
             .chain(cells.iter().map(|cell| cell.text.as_str()))
     }
 
-    fn below(&self, label: &Label<'r>) -> Option<&'r str> {
+    fn text_below(&self, label: &Label<'r>) -> Option<&'r str> {
         let mut cells = self.rows[label.row + 1..].iter().take(BELOW_ROWS).flatten();
         cells
             .find(|cell| cell.left < label.cell.right && label.cell.left < cell.right)
@@ -433,15 +438,15 @@ fn as_negative(amount: Decimal) -> Decimal {
 
 /// Adds the discount of a line such as "2 % Skonto within 10 days". Without a day, it lasts until
 /// the bill is due.
-fn add_discount(reading: &mut Reading, line: &str, is_month_first: bool) -> Option<()> {
+fn add_discount(reading: &mut PaperContent, line: &str, is_month_first: bool) -> Option<()> {
     let (before_percent, _) = line.split_once('%')?;
     let percent = before_percent
         .trim_end()
         .rsplit([' ', '(', ':', '\t'])
         .next()
-        .and_then(plain_number)?;
+        .and_then(parse_plain_number)?;
 
-    let words: Vec<_> = labels::words(line)
+    let words: Vec<_> = labels::split_words(line)
         .into_iter()
         .map(|(word, _)| word)
         .collect();
@@ -453,9 +458,9 @@ fn add_discount(reading: &mut Reading, line: &str, is_month_first: bool) -> Opti
     let days = words
         .windows(2)
         .find(|pair| means_days(&pair[1]))
-        .and_then(|pair| reading.days_later(&pair[0]));
+        .and_then(|pair| reading.date_plus_days(&pair[0]));
 
-    let until = first_day(line, is_month_first).or(days).or(reading.due)?;
+    let until = first_date(line, is_month_first).or(days).or(reading.due)?;
     let base = reading.payable.or(reading.amount)?;
     if percent.millionths() > Some(DISCOUNT_MAX_PERCENT * 1_000_000) {
         return None;
@@ -463,12 +468,12 @@ fn add_discount(reading: &mut Reading, line: &str, is_month_first: bool) -> Opti
     reading.add_discount(percent, base, until)
 }
 
-fn first_day(text: &str, is_month_first: bool) -> Option<Date> {
-    let Day {
+fn first_date(text: &str, is_month_first: bool) -> Option<Date> {
+    let WrittenDate {
         day_first,
         month_first,
         ..
-    } = values::days(text).into_iter().next()?;
+    } = values::find_dates(text).into_iter().next()?;
     if is_month_first {
         month_first.or(day_first)
     } else {
@@ -478,18 +483,18 @@ fn first_day(text: &str, is_month_first: bool) -> Option<Date> {
 
 /// The word with which a text begins, after signs such as `#` and `n°`, if it has a digit and is no
 /// day or amount.
-fn reference(text: &str) -> Option<String> {
+fn parse_reference(text: &str) -> Option<String> {
     let words = text
         .split([' ', ':', '#', '°'])
         .filter(|word| !word.starts_with('('));
     let mut words = words.map(|word| word.trim_matches(|letter: char| !letter.is_alphanumeric()));
     let word = words.find(|word| !["", "n", "no", "nr"].contains(&word.to_lowercase().as_str()))?;
-    let is_day = values::days(text)
+    let is_day = values::find_dates(text)
         .first()
-        .is_some_and(|day| text.find(word) == Some(day.place.start));
+        .is_some_and(|day| text.find(word) == Some(day.range.start));
     let is_number = word.contains(|letter: char| letter.is_ascii_digit())
         && !is_day
-        && values::amounts(word).is_empty();
+        && values::find_amounts(word).is_empty();
 
     // A long number is often printed in groups of three digits.
     let is_digits = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit());
@@ -504,7 +509,7 @@ fn reference(text: &str) -> Option<String> {
 }
 
 /// The name before a legal form, if a part of the text begins with it.
-fn company(text: &str) -> Option<String> {
+fn find_company_name(text: &str) -> Option<String> {
     text.split(['|', '·', '•', ':'])
         .flat_map(|part| part.split(" - "))
         .find_map(leading_company_name)

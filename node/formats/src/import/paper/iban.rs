@@ -37,7 +37,7 @@ fn modulo_97(mut letters: impl Iterator<Item = char>) -> Option<u32> {
 
 /// Each of the texts that is an IBAN, once and with commas between them. A fraudster may print his
 /// behind the real one.
-pub(super) fn list(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<String> {
+pub(super) fn join_valid(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<String> {
     let mut seen = HashSet::new();
     let ibans = texts
         .filter_map(|text| parse(text.as_ref()))
@@ -106,7 +106,7 @@ fn find_in_reading(text: &str) -> Vec<String> {
     // "At", "be" and "no" are words too, so a country's code counts only before its two check
     // digits.
     let is_country = |index: usize| {
-        length_in(groups[index]).is_some()
+        length_for_country(groups[index]).is_some()
             && groups
                 .get(index + 1)
                 .is_some_and(|next| next.len() == 2 && has_digit(next))
@@ -124,7 +124,7 @@ fn find_in_reading(text: &str) -> Vec<String> {
             .filter(|iban| has_enough_digits(iban)),
     );
     found.extend(parse(&text));
-    for rib in ribs_in(&groups) {
+    for rib in find_ribs(&groups) {
         let is_known = found.iter().any(|iban| iban.contains(&rib));
         if !is_known && let Some(remainder) = modulo_97(rib.chars().chain("FR00".chars())) {
             found.push(format!("FR{:02}{rib}", 98 - remainder));
@@ -144,7 +144,7 @@ fn has_enough_digits(candidate: &str) -> bool {
 
 /// The French RIBs among groups of capitals and digits: in any groups that follow each other, or in
 /// their four parts with words between them.
-fn ribs_in(groups: &[&str]) -> Vec<String> {
+fn find_ribs(groups: &[&str]) -> Vec<String> {
     /// The lengths of the bank's code, the branch's code, the account's number and the key.
     const PARTS: [usize; 4] = [5, 5, 11, 2];
     const LENGTH: usize = 23;
@@ -199,7 +199,8 @@ fn has_rib_key(rib: &str) -> bool {
 /// The IBANs of SEPA anywhere in a run of capitals and digits.
 fn find_packed(packed: &str) -> Vec<String> {
     let beginning_at = |start: usize| {
-        let candidate = packed.get(start..start + length_in(packed.get(start..start + 2)?)?)?;
+        let candidate =
+            packed.get(start..start + length_for_country(packed.get(start..start + 2)?)?)?;
         if !has_enough_digits(candidate) {
             return None;
         }
@@ -209,7 +210,7 @@ fn find_packed(packed: &str) -> Vec<String> {
 }
 
 /// The length of the IBANs of a country of SEPA.
-fn length_in(country: &str) -> Option<usize> {
+fn length_for_country(country: &str) -> Option<usize> {
     COUNTRIES
         .split(' ')
         .find_map(|entry| entry.strip_prefix(country)?.parse().ok())
@@ -229,7 +230,7 @@ pub(super) fn find(line: &str) -> Vec<String> {
 /// The IBAN with which these groups begin. There must be at least one group.
 fn leading_iban(groups: &[&str]) -> Option<String> {
     let country = groups[0].get(..2).unwrap_or_default().to_ascii_uppercase();
-    let length = length_in(&country);
+    let length = length_for_country(&country);
     // Words pass the check once in 97 times, so small letters count only where the shape rules
     // most of them out.
     let allows_lowercase = length.is_some() && groups[0].len() >= 4;

@@ -9,10 +9,10 @@ use std::collections::HashSet;
 use allod_protocol::model::value::{Date, Decimal};
 use itertools::Itertools;
 
-use super::{Category, Reading, Subtype, iban};
+use super::{Category, PaperContent, Subtype, iban};
 use crate::import::{
     Format,
-    cell_parsing::{compact_day, plain_number},
+    cell_parsing::{parse_compact_date, parse_plain_number},
     limits::PAPER_TEXT_MAX_BYTES,
     markup::{Document, Tree},
     text::decode,
@@ -39,7 +39,7 @@ const LINE_CELLS: [&[&str]; 3] = [
     &["LineTotalAmount", "LineExtensionAmount"],
 ];
 /// The elements whose texts a person may search for.
-const WORDED: [&str; 7] = [
+const SEARCHABLE_ELEMENTS: [&str; 7] = [
     "Name",
     "RegistrationName",
     "Description",
@@ -64,7 +64,7 @@ pub(in crate::import) fn is_ubl(text: &str) -> bool {
 }
 
 /// Returns `None` unless the file is one whole invoice with a total.
-pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
+pub(super) fn read(bytes: &[u8]) -> Option<(Format, PaperContent)> {
     let document = Document::parse(&decode(bytes).0)
         .ok()
         .filter(|document| document.broken_at.is_none())?;
@@ -80,9 +80,9 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
         .any(|child| child.name().ends_with("ExchangedDocument"));
     let (format, mut reading) = match root.name() {
         "CrossIndustryInvoice" | "CrossIndustryDocument" | "Invoice" if is_cii => {
-            (Format::Cii, cii(root))
+            (Format::Cii, read_cii(root))
         }
-        "Invoice" | "CreditNote" => (Format::Ubl, ubl(root)),
+        "Invoice" | "CreditNote" => (Format::Ubl, read_ubl(root)),
         _ => return None,
     };
 
@@ -110,9 +110,12 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
 fn searchable_text(root: Tree<'_>) -> String {
     let mut lines = Vec::new();
     let mut item_names = HashSet::new();
-    for line in root.all(&LINES) {
-        let cells =
-            LINE_CELLS.map(|names| line.all(names).first().map_or("", |cell| cell.own_text()));
+    for line in root.find_all(&LINES) {
+        let cells = LINE_CELLS.map(|names| {
+            line.find_all(names)
+                .first()
+                .map_or("", |cell| cell.own_text())
+        });
         let [name, ..] = cells;
         item_names.insert(name);
         lines.push(cells.join("\t"));
@@ -120,7 +123,7 @@ fn searchable_text(root: Tree<'_>) -> String {
 
     let other_texts = root
         .leaves()
-        .filter(|leaf| WORDED.contains(&leaf.name.as_str()))
+        .filter(|leaf| SEARCHABLE_ELEMENTS.contains(&leaf.name.as_str()))
         .map(|leaf| leaf.text.trim())
         .filter(|text| !item_names.contains(text))
         .map(str::to_owned);
@@ -134,24 +137,24 @@ fn searchable_text(root: Tree<'_>) -> String {
     text
 }
 
-fn cii(root: Tree<'_>) -> Reading {
+fn read_cii(root: Tree<'_>) -> PaperContent {
     // Each version begins these names in its own way.
-    fn part<'d>(tree: Tree<'d>, ending: &str) -> Tree<'d> {
+    fn child_ending_with<'d>(tree: Tree<'d>, ending: &str) -> Tree<'d> {
         tree.children()
             .find(|child| child.name().ends_with(ending))
             .unwrap_or_default()
     }
 
-    let head = part(root, "ExchangedDocument");
-    let trade = part(root, "TradeTransaction");
-    let settlement = part(trade, "TradeSettlement");
-    let sums = part(settlement, "MonetarySummation");
+    let head = child_ending_with(root, "ExchangedDocument");
+    let trade = child_ending_with(root, "TradeTransaction");
+    let settlement = child_ending_with(trade, "TradeSettlement");
+    let sums = child_ending_with(settlement, "MonetarySummation");
     let currency = settlement.child("InvoiceCurrencyCode");
-    let means = settlement.all(&["SpecifiedTradeSettlementPaymentMeans"]);
-    let terms = settlement.all(&["SpecifiedTradePaymentTerms"]);
-    let (amount, total_currency) = money(sums, "GrandTotalAmount", currency);
-    let (payable, _) = money(sums, "DuePayableAmount", currency);
-    let (prepaid, _) = money(sums, "TotalPrepaidAmount", currency);
+    let means = settlement.find_all(&["SpecifiedTradeSettlementPaymentMeans"]);
+    let terms = settlement.find_all(&["SpecifiedTradePaymentTerms"]);
+    let (amount, total_currency) = read_total(sums, "GrandTotalAmount", currency);
+    let (payable, _) = read_total(sums, "DuePayableAmount", currency);
+    let (prepaid, _) = read_total(sums, "TotalPrepaidAmount", currency);
 
     // Terms with a discount name the last day of the discount, and not the day on which the bill is
     // due.
@@ -161,42 +164,43 @@ fn cii(root: Tree<'_>) -> Reading {
             .name()
             .is_empty()
     };
-    let due = |terms: &Tree<'_>| day(terms.text("DueDateDateTime"));
+    let due = |terms: &Tree<'_>| parse_date(terms.text_at("DueDateDateTime"));
     let earlier = settlement.child("InvoiceReferencedDocument");
-    let mut reading = Reading {
-        category: category(head.child("TypeCode")),
-        subtype: subtype(head.child("TypeCode")),
-        refers_to: text(earlier.child("IssuerAssignedID")).or_else(|| text(earlier.child("ID"))),
-        author: text(
-            part(trade, "TradeAgreement")
+    let mut reading = PaperContent {
+        category: category_of_code(head.child("TypeCode")),
+        subtype: subtype_of_code(head.child("TypeCode")),
+        refers_to: non_empty_text(earlier.child("IssuerAssignedID"))
+            .or_else(|| non_empty_text(earlier.child("ID"))),
+        author: non_empty_text(
+            child_ending_with(trade, "TradeAgreement")
                 .child("SellerTradeParty")
                 .child("Name"),
         ),
-        reference: text(head.child("ID")),
-        date: day(head.text("IssueDateTime")),
+        reference: non_empty_text(head.child("ID")),
+        date: parse_date(head.text_at("IssueDateTime")),
         due: terms
             .iter()
             .filter(|terms| !has_discount(terms))
             .find_map(due)
             .or_else(|| terms.iter().filter_map(due).max()),
         amount,
-        payable: payable.or_else(|| amount?.plus(prepaid?.negated())),
+        payable: payable.or_else(|| amount?.checked_add(prepaid?.negated())),
         currency: total_currency,
-        iban: iban::list(
+        iban: iban::join_valid(
             means
                 .iter()
-                .map(|means| means.text("PayeePartyCreditorFinancialAccount/IBANID")),
+                .map(|means| means.text_at("PayeePartyCreditorFinancialAccount/IBANID")),
         ),
         direct_debit: means
             .iter()
             .any(|means| DIRECT_DEBITS.contains(&means.child("TypeCode").own_text())),
-        ..Reading::default()
+        ..PaperContent::default()
     };
 
     for terms in &terms {
         let discount = terms.child("ApplicableTradePaymentDiscountTerms");
         let until = reading
-            .days_later(discount.child("BasisPeriodMeasure").own_text())
+            .date_plus_days(discount.child("BasisPeriodMeasure").own_text())
             .or_else(|| due(terms));
         add_stated_discount(
             &mut reading,
@@ -209,46 +213,46 @@ fn cii(root: Tree<'_>) -> Reading {
     reading
 }
 
-fn ubl(root: Tree<'_>) -> Reading {
+fn read_ubl(root: Tree<'_>) -> PaperContent {
     let sums = root.child("LegalMonetaryTotal");
     let currency = root.child("DocumentCurrencyCode");
     let seller = root.child("AccountingSupplierParty").child("Party");
-    let means = root.all(&["PaymentMeans"]);
-    let (total, total_currency) = money(sums, "TaxInclusiveAmount", currency);
-    let (payable, payable_currency) = money(sums, "PayableAmount", currency);
-    let (prepaid, _) = money(sums, "PrepaidAmount", currency);
+    let means = root.find_all(&["PaymentMeans"]);
+    let (total, total_currency) = read_total(sums, "TaxInclusiveAmount", currency);
+    let (payable, payable_currency) = read_total(sums, "PayableAmount", currency);
+    let (prepaid, _) = read_total(sums, "PrepaidAmount", currency);
     let prepaid = prepaid.unwrap_or(Decimal::new(0, 0));
     let other_dues = means
         .iter()
         .copied()
-        .chain(root.all(&["PaymentTerms"]))
+        .chain(root.find_all(&["PaymentTerms"]))
         .map(|element| element.child("PaymentDueDate"));
 
-    let mut reading = Reading {
-        subtype: subtype(root.child("InvoiceTypeCode")),
-        refers_to: text(
+    let mut reading = PaperContent {
+        subtype: subtype_of_code(root.child("InvoiceTypeCode")),
+        refers_to: non_empty_text(
             root.child("BillingReference")
                 .child("InvoiceDocumentReference")
                 .child("ID"),
         ),
         category: if root.name() == "Invoice" {
-            category(root.child("InvoiceTypeCode"))
+            category_of_code(root.child("InvoiceTypeCode"))
         } else {
             Category::CreditNote
         },
-        author: text(seller.child("PartyLegalEntity").child("RegistrationName"))
-            .or_else(|| text(seller.child("PartyName").child("Name"))),
-        reference: text(root.child("ID")),
-        date: day(root.child("IssueDate").own_text()),
+        author: non_empty_text(seller.child("PartyLegalEntity").child("RegistrationName"))
+            .or_else(|| non_empty_text(seller.child("PartyName").child("Name"))),
+        reference: non_empty_text(root.child("ID")),
+        date: parse_date(root.child("IssueDate").own_text()),
         due: [root.child("DueDate")]
             .into_iter()
             .chain(other_dues)
-            .find_map(|due| day(due.own_text())),
+            .find_map(|due| parse_date(due.own_text())),
         // Outside EN 16931, only the payable amount is required.
-        amount: total.or_else(|| payable?.plus(prepaid)),
+        amount: total.or_else(|| payable?.checked_add(prepaid)),
         payable,
         currency: total_currency.or(payable_currency),
-        iban: iban::list(
+        iban: iban::join_valid(
             means
                 .iter()
                 .map(|means| means.child("PayeeFinancialAccount").child("ID").own_text()),
@@ -256,11 +260,11 @@ fn ubl(root: Tree<'_>) -> Reading {
         direct_debit: means
             .iter()
             .any(|means| DIRECT_DEBITS.contains(&means.child("PaymentMeansCode").own_text())),
-        ..Reading::default()
+        ..PaperContent::default()
     };
 
-    for terms in root.all(&["PaymentTerms"]) {
-        let until = day(terms.child("SettlementPeriod").child("EndDate").own_text());
+    for terms in root.find_all(&["PaymentTerms"]) {
+        let until = parse_date(terms.child("SettlementPeriod").child("EndDate").own_text());
         add_stated_discount(
             &mut reading,
             terms,
@@ -274,13 +278,13 @@ fn ubl(root: Tree<'_>) -> Reading {
 
 /// Adds the discount that two elements state as a percentage or as an amount.
 fn add_stated_discount(
-    reading: &mut Reading,
+    reading: &mut PaperContent,
     terms: Tree<'_>,
     [percent_name, amount_name]: [&str; 2],
     until: Option<Date>,
 ) -> Option<()> {
-    let percent = plain_number(terms.child(percent_name).own_text());
-    let amount = plain_number(terms.child(amount_name).own_text());
+    let percent = parse_plain_number(terms.child(percent_name).own_text());
+    let amount = parse_plain_number(terms.child(amount_name).own_text());
     let until = until.or(reading.due)?;
     match amount {
         Some(amount) => reading.add_discount(Decimal::new(100, 0), amount, until),
@@ -290,29 +294,29 @@ fn add_stated_discount(
 
 /// Adds the discounts that XRechnung writes into the terms as
 /// `#SKONTO#TAGE=14#PROZENT=3.00#BASISBETRAG=20.00#`.
-fn add_coded_discounts(reading: &mut Reading, terms: &str) {
+fn add_coded_discounts(reading: &mut PaperContent, terms: &str) {
     for coded in terms.split("#SKONTO#").skip(1).take(super::DISCOUNTS_MAX) {
         let value = |name: &str| coded.split('#').find_map(|part| part.strip_prefix(name));
         let base = value("BASISBETRAG=")
-            .and_then(plain_number)
+            .and_then(parse_plain_number)
             .or(reading.payable)
             .or(reading.amount);
-        let until = value("TAGE=").and_then(|days| reading.days_later(days));
+        let until = value("TAGE=").and_then(|days| reading.date_plus_days(days));
         if let (Some(percent), Some(base), Some(until)) =
-            (value("PROZENT=").and_then(plain_number), base, until)
+            (value("PROZENT=").and_then(parse_plain_number), base, until)
         {
             reading.add_discount(percent, base, until);
         }
     }
 }
 
-fn subtype(code: Tree<'_>) -> Option<Subtype> {
+fn subtype_of_code(code: Tree<'_>) -> Option<Subtype> {
     CORRECTIONS
         .contains(&code.own_text())
         .then_some(Subtype::Correction)
 }
 
-fn category(code: Tree<'_>) -> Category {
+fn category_of_code(code: Tree<'_>) -> Category {
     if CREDIT_NOTES.contains(&code.own_text()) {
         Category::CreditNote
     } else {
@@ -321,7 +325,7 @@ fn category(code: Tree<'_>) -> Category {
 }
 
 /// A total and its currency. It may be stated a second time, in the currency of the tax.
-fn money(sums: Tree<'_>, name: &str, currency: Tree<'_>) -> (Option<Decimal>, Option<String>) {
+fn read_total(sums: Tree<'_>, name: &str, currency: Tree<'_>) -> (Option<Decimal>, Option<String>) {
     let stated = sums.children().filter(|child| child.name() == name);
     let is_foreign =
         |sum: &Tree<'_>| !["", currency.own_text()].contains(&sum.attribute("currencyID"));
@@ -331,18 +335,18 @@ fn money(sums: Tree<'_>, name: &str, currency: Tree<'_>) -> (Option<Decimal>, Op
 
     let own = Some(sum.attribute("currencyID")).filter(|own| !own.is_empty());
     (
-        plain_number(sum.own_text()),
-        own.map(str::to_owned).or_else(|| text(currency)),
+        parse_plain_number(sum.own_text()),
+        own.map(str::to_owned).or_else(|| non_empty_text(currency)),
     )
 }
 
-fn text(element: Tree<'_>) -> Option<String> {
+fn non_empty_text(element: Tree<'_>) -> Option<String> {
     Some(element.own_text().to_owned()).filter(|text| !text.is_empty())
 }
 
 /// Reads `20260305` and `2026-03-05`, which a time or a zone may follow.
-fn day(text: &str) -> Option<Date> {
+fn parse_date(text: &str) -> Option<Date> {
     text.get(..10)
         .and_then(Date::parse)
-        .or_else(|| compact_day(text))
+        .or_else(|| parse_compact_date(text))
 }

@@ -13,8 +13,8 @@ use memchr::memmem;
 use serde::{Deserialize, Serialize};
 use zip::ZipArchive;
 
-use super::{PAPER_MAX_BYTES, Reading, guess, is_pdf};
-use crate::{import::budget::label, mime, text::plain};
+use super::{PAPER_MAX_BYTES, PaperContent, guess, is_pdf};
+use crate::{import::budget::truncate_label, mime, text::plain};
 
 /// The largest mail that is read. A file of [`PAPER_MAX_BYTES`] takes 44 MiB in Base64.
 pub const MAIL_MAX_BYTES: usize = 48 << 20;
@@ -34,7 +34,7 @@ const LIMITS: Limits = Limits {
 };
 /// How the files begin that may hold a paper and can't be opened: 7-Zip, RAR, Outlook's MSG, and
 /// OpenPGP.
-const CLOSED: [&[u8]; 4] = [
+const UNOPENABLE_SIGNATURES: [&[u8]; 4] = [
     b"7z\xBC\xAF",
     b"Rar!",
     b"\xD0\xCF\x11\xE0",
@@ -42,7 +42,7 @@ const CLOSED: [&[u8]; 4] = [
 ];
 /// What the names or namespaces of invoices in XML hold: UBL, CII, and the Italian, Spanish and
 /// Austrian formats.
-const INVOICES: [&str; 8] = [
+const INVOICE_MARKERS: [&str; 8] = [
     "Invoice-2",
     "CreditNote-2",
     "CrossIndustry",
@@ -53,18 +53,18 @@ const INVOICES: [&str; 8] = [
     "ebinterface",
 ];
 /// How Outlook's `winmail.dat` begins.
-const TNEF: &[u8] = b"\x78\x9F\x3E\x22";
+const TNEF_SIGNATURE: &[u8] = b"\x78\x9F\x3E\x22";
 
 /// The job that unwraps one mail.
-pub static UNWRAP: Job = Job::new("unwrap", LIMITS, work);
+pub static UNWRAP_JOB: Job = Job::new("unwrap", LIMITS, run_in_child);
 
 /// What a mail holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unwrapped {
     /// The PDFs, and the XML files that may be invoices.
-    pub files: Vec<File>,
+    pub files: Vec<Attachment>,
     /// What its subject and its text say.
-    pub reading: Reading,
+    pub reading: PaperContent,
     /// A part may hold a paper, and could not be opened.
     pub has_closed_part: bool,
     pub has_large_file: bool,
@@ -76,7 +76,7 @@ pub struct Unwrapped {
 
 /// A file that is attached to a mail, directly or inside an archive or another mail.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct File {
+pub struct Attachment {
     pub name: String,
     /// Whether it is inside an attached mail, which anybody may have written.
     pub is_enclosed: bool,
@@ -89,29 +89,29 @@ pub struct File {
 
 /// Unwraps a mail in the sandbox. This blocks.
 pub fn read(mail: &[u8]) -> Result<Unwrapped, Stopped> {
-    receive(UNWRAP.run(&(), Cursor::new(mail), Some(mail.len() as u64))?)
+    receive(UNWRAP_JOB.run(&(), Cursor::new(mail), Some(mail.len() as u64))?)
 }
 
 /// Reads and validates what a child sends about one mail.
 pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Unwrapped, Stopped> {
-    let mut unwrapped = stream.json::<Unwrapped>(SUMMARY_MAX_BYTES)?;
+    let mut unwrapped = stream.require_json::<Unwrapped>(SUMMARY_MAX_BYTES)?;
     unwrapped.files.truncate(FILES_MAX);
     for file in &mut unwrapped.files {
-        file.bytes = stream.bytes(PAPER_MAX_BYTES)?;
+        file.bytes = stream.require_frame(PAPER_MAX_BYTES)?;
     }
 
-    stream.end()?;
+    stream.require_end()?;
     Ok(Unwrapped {
-        reading: Reading {
+        reading: PaperContent {
             is_exact: false,
-            ..unwrapped.reading.checked()
+            ..unwrapped.reading.sanitised()
         },
         ..unwrapped
     })
 }
 
-fn work(parent: &Parent) -> io::Result<()> {
-    let unwrapped = Unwrapped::of(&parent.whole_file()?);
+fn run_in_child(parent: &Parent) -> io::Result<()> {
+    let unwrapped = Unwrapped::parse(&parent.read_whole_file()?);
     parent.send_json(&unwrapped)?;
     unwrapped
         .files
@@ -129,7 +129,7 @@ enum Nesting {
 impl Unwrapped {
     /// What is known of a mail that can't be parsed.
     #[must_use]
-    pub fn closed() -> Self {
+    pub fn unparsable() -> Self {
         Self {
             has_closed_part: true,
             ..Self::default()
@@ -138,17 +138,17 @@ impl Unwrapped {
 
     /// Parses a mail in this process. Only the child, tests and fuzzers do that.
     #[must_use]
-    pub fn of(bytes: &[u8]) -> Self {
+    pub fn parse(bytes: &[u8]) -> Self {
         let Some(mail) = mime::parse(bytes) else {
-            return Self::closed();
+            return Self::unparsable();
         };
 
-        let subject = label(mail.subject().unwrap_or_default());
+        let subject = truncate_label(mail.subject().unwrap_or_default());
         let guess_content = |text: &str| {
             let text = &text[..text.floor_char_boundary(TEXT_MAX_BYTES)];
-            guess::mail::reading(&subject, text).checked()
+            guess::mail::guess_content(&subject, text).sanitised()
         };
-        let [plain, html] = mime::versions(&mail);
+        let [plain, html] = mime::plain_and_html_text(&mail);
         let plain = guess_content(&plain);
         let html = guess_content(&html);
 
@@ -171,19 +171,19 @@ impl Unwrapped {
         for part in &mail.parts {
             let name = part.attachment_name().unwrap_or_default().to_owned();
             let media = mime::media_type(part);
-            match (&part.body, mime::content(mail, part)) {
+            match (&part.body, mime::part_bytes(mail, part)) {
                 (PartType::Multipart(_), _) => {}
                 (PartType::Message(inner), _) if depth < DEPTH_MAX => {
                     self.open_mail(inner, Nesting::Enclosed, depth + 1);
                 }
                 (_, Some(bytes)) if !media.ends_with("pkcs7-mime") => {
-                    let file = File {
+                    let file = Attachment {
                         name,
                         is_enclosed,
                         bytes,
                         is_invoice: false,
                     };
-                    self.open(file, depth);
+                    self.open_file(file, depth);
                 }
                 _ => self.has_closed_part = true,
             }
@@ -191,7 +191,7 @@ impl Unwrapped {
     }
 
     /// Adds a file if it is a paper, or else looks for papers inside it.
-    fn open(&mut self, file: File, depth: usize) {
+    fn open_file(&mut self, file: Attachment, depth: usize) {
         let bytes = &file.bytes[..];
         let name = file.name.to_ascii_lowercase();
         let contains = |mark: &str| memmem::find(bytes, mark.as_bytes()).is_some();
@@ -201,7 +201,9 @@ impl Unwrapped {
         };
 
         if depth > DEPTH_MAX
-            || CLOSED.iter().any(|start| bytes.starts_with(start))
+            || UNOPENABLE_SIGNATURES
+                .iter()
+                .any(|start| bytes.starts_with(start))
             || name.ends_with(".p7m")
         {
             self.has_closed_part = true;
@@ -212,12 +214,12 @@ impl Unwrapped {
             self.has_closed_part |= self
                 .unpack(GzDecoder::new(bytes), name, &file, depth)
                 .is_none();
-        } else if bytes.starts_with(TNEF) {
-            self.carve(&file);
+        } else if bytes.starts_with(TNEF_SIGNATURE) {
+            self.extract_from_tnef(&file);
         } else if is_pdf(bytes) {
-            self.keep(file);
-        } else if INVOICES.into_iter().any(contains) && !is_mail() {
-            self.keep(File {
+            self.add_file(file);
+        } else if INVOICE_MARKERS.into_iter().any(contains) && !is_mail() {
+            self.add_file(Attachment {
                 is_invoice: true,
                 ..file
             });
@@ -236,7 +238,7 @@ impl Unwrapped {
     }
 
     /// Returns `None` if some member could not be opened.
-    fn open_archive(&mut self, file: &File, depth: usize) -> Option<()> {
+    fn open_archive(&mut self, file: &Attachment, depth: usize) -> Option<()> {
         let mut archive = ZipArchive::new(Cursor::new(&file.bytes)).ok()?;
         // An office document is an archive too, and its parts are no papers.
         if ["[Content_Types].xml", "META-INF/manifest.xml"]
@@ -262,7 +264,7 @@ impl Unwrapped {
         &mut self,
         packed: impl Read,
         name: &str,
-        container: &File,
+        container: &Attachment,
         depth: usize,
     ) -> Option<()> {
         let mut bytes = Vec::new();
@@ -273,17 +275,17 @@ impl Unwrapped {
             return None;
         }
 
-        let file = File {
+        let file = Attachment {
             name: name.to_owned(),
             bytes,
             ..*container
         };
-        self.open(file, depth + 1);
+        self.open_file(file, depth + 1);
         Some(())
     }
 
     /// Takes the PDFs out of a `winmail.dat`, which holds each attachment in one piece.
-    fn carve(&mut self, file: &File) {
+    fn extract_from_tnef(&mut self, file: &Attachment) {
         let starts: Vec<_> = memmem::find_iter(&file.bytes, b"%PDF-")
             .take(FILES_MAX + 1)
             .collect();
@@ -291,7 +293,7 @@ impl Unwrapped {
             let next_start = starts.get(index + 1).copied().unwrap_or(file.bytes.len());
             let piece = &file.bytes[*start..next_start];
             match memmem::rfind(piece, b"%%EOF") {
-                Some(end) => self.keep(File {
+                Some(end) => self.add_file(Attachment {
                     name: String::new(),
                     bytes: piece[..end + 5].to_vec(),
                     ..*file
@@ -301,14 +303,14 @@ impl Unwrapped {
         }
     }
 
-    fn keep(&mut self, file: File) {
+    fn add_file(&mut self, file: Attachment) {
         if file.bytes.len() > PAPER_MAX_BYTES {
             self.has_large_file = true;
         } else if self.files.len() == FILES_MAX {
             self.has_more_files = true;
         } else {
-            self.files.push(File {
-                name: label(&plain(&file.name)),
+            self.files.push(Attachment {
+                name: truncate_label(&plain(&file.name)),
                 ..file
             });
         }
@@ -373,7 +375,7 @@ mod tests {
             (
                 attached(
                     "winmail.dat",
-                    &[TNEF, b"\x02\x0F\x80", PDF, b"\x11\x02"].concat(),
+                    &[TNEF_SIGNATURE, b"\x02\x0F\x80", PDF, b"\x11\x02"].concat(),
                 ),
                 false,
             ),
@@ -387,7 +389,7 @@ mod tests {
                 true,
             ),
         ] {
-            let all = Unwrapped::of(&mail);
+            let all = Unwrapped::parse(&mail);
             let files = Vec::from_iter(
                 all.files
                     .iter()
@@ -420,13 +422,13 @@ mod tests {
             )
             .into_bytes(),
         ] {
-            let all = Unwrapped::of(&mail);
+            let all = Unwrapped::parse(&mail);
             assert!(
                 all.has_closed_part && all.files.is_empty(),
                 "{}",
                 mail[..mail.len().min(300)].escape_ascii()
             );
         }
-        assert!(!Unwrapped::of(&attached("photo.jpg", b"\xFF\xD8\xFF")).has_closed_part);
+        assert!(!Unwrapped::parse(&attached("photo.jpg", b"\xFF\xD8\xFF")).has_closed_part);
     }
 }

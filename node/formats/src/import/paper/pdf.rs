@@ -3,7 +3,7 @@
 //! The libraries panic, overflow the stack or never end on some files, so the node runs this only
 //! in the sandbox.
 
-mod flat;
+mod flatten;
 
 use std::{
     collections::HashSet,
@@ -13,14 +13,14 @@ use std::{
 use pdf_extract::{Dictionary, Document, Object, output_doc_page};
 
 use super::{
-    Reading, guess, invoice,
+    PaperContent, guess, invoice,
     rows::{self, PdfPage},
 };
 use crate::import::limits::{PAGES_MAX, PAPER_TEXT_MAX_BYTES};
 
 /// Calls `on_progress` with the embedded invoice, again after the first page, and again after the
 /// last.
-pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(Reading)) {
+pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(PaperContent)) {
     // A file that opens without a password is decrypted while it is loaded.
     let Ok(Ok(mut document)) = catch_unwind(|| Document::load_mem(bytes)) else {
         return;
@@ -29,17 +29,17 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(Reading)) {
         return;
     }
 
-    let embedded = carried(&document);
+    let embedded = embedded_invoice(&document);
     if let Some(invoice) = &embedded {
         on_progress(invoice.clone());
     }
     let mut report = |rows: &[rows::Row]| match embedded.clone() {
         Some(invoice) if rows.is_empty() => on_progress(invoice),
-        Some(invoice) => on_progress(Reading {
-            text: rows::text(rows),
+        Some(invoice) => on_progress(PaperContent {
+            text: rows::to_text(rows),
             ..invoice
         }),
-        None => on_progress(guess::reading(rows)),
+        None => on_progress(guess::guess_content(rows)),
     };
     let mut rows = Vec::new();
 
@@ -51,10 +51,10 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(Reading)) {
         let mut page = PdfPage::default();
         // After a fault, the letters that came before it still count.
         let _ = catch_unwind(AssertUnwindSafe(|| {
-            flat::flatten(&mut document, id)?;
+            flatten::flatten(&mut document, id)?;
             output_doc_page(&document, &mut page, number).ok()
         }));
-        rows.extend(page.rows());
+        rows.extend(page.into_rows());
         let text_bytes: usize = rows.iter().flatten().map(|cell| cell.text.len()).sum();
         if text_bytes > PAPER_TEXT_MAX_BYTES {
             break;
@@ -65,7 +65,7 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(Reading)) {
 
 /// The invoice among the attachments, whatever its name. If several differ, taking the first is a
 /// guess.
-fn carried(document: &Document) -> Option<Reading> {
+fn embedded_invoice(document: &Document) -> Option<PaperContent> {
     let mut invoices = attachments(document).into_iter().filter_map(|file| {
         let stream = file
             .get_deref(b"F", document)
@@ -77,7 +77,7 @@ fn carried(document: &Document) -> Option<Reading> {
     let first = invoices.next()?;
     let is_exact =
         invoices.all(|other| (&other.reference, other.amount) == (&first.reference, first.amount));
-    Some(Reading { is_exact, ..first })
+    Some(PaperContent { is_exact, ..first })
 }
 
 /// The dictionaries of the embedded files. One that an update has replaced can't be reached, and is

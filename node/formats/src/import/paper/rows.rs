@@ -43,7 +43,7 @@ struct Letter {
 
 impl PdfPage {
     /// The rows from top to bottom. Text that runs another way, as in a margin, comes last.
-    pub(super) fn rows(mut self) -> Vec<Row> {
+    pub(super) fn into_rows(mut self) -> Vec<Row> {
         let mut counts = [0_usize; 4];
         for letter in &self.0 {
             counts[usize::from(letter.turns)] += 1;
@@ -70,7 +70,7 @@ impl PdfPage {
 
         lines
             .into_iter()
-            .map(cells)
+            .map(join_into_cells)
             .filter(|row| !row.is_empty())
             .collect()
     }
@@ -140,7 +140,7 @@ impl OutputDev for PdfPage {
     }
 }
 
-fn cells(mut line: Vec<Letter>) -> Row {
+fn join_into_cells(mut line: Vec<Letter>) -> Row {
     line.sort_by(|a, b| a.cell.left.total_cmp(&b.cell.left));
     let mut row = Row::new();
     let mut last_left = f64::NEG_INFINITY;
@@ -172,7 +172,7 @@ fn cells(mut line: Vec<Letter>) -> Row {
 }
 
 /// The rows of a text whose columns are separated by tabs.
-pub(super) fn of_text(text: &str) -> Vec<Row> {
+pub(super) fn from_text(text: &str) -> Vec<Row> {
     let cell = |(column, text): (u32, &str)| {
         let left = f64::from(column);
         (!text.is_empty()).then(|| Cell {
@@ -188,7 +188,7 @@ pub(super) fn of_text(text: &str) -> Vec<Row> {
 }
 
 /// A line for each row, with tabs between its cells.
-pub(super) fn text(rows: &[Row]) -> String {
+pub(super) fn to_text(rows: &[Row]) -> String {
     let line = |row: &Row| {
         row.iter()
             .map(|cell| cell.text.as_str())

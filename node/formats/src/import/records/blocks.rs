@@ -9,11 +9,11 @@ const BLOCK_BYTES: usize = 64 * 1024;
 #[derive(Clone, Default)]
 pub(in crate::import) struct Blocks {
     blocks: Vec<Vec<u8>>,
-    pub(super) places: Vec<Place>,
+    pub(super) locations: Vec<Location>,
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct Location {
     block: u32,
     start: u32,
     length: u32,
@@ -33,7 +33,7 @@ impl Blocks {
         let block = self.blocks.len() - 1;
         let to_u32 =
             |number: usize| u32::try_from(number).expect("no record of a file has four gigabytes");
-        self.places.push(Place {
+        self.locations.push(Location {
             block: to_u32(block),
             start: to_u32(self.blocks[block].len()),
             length: to_u32(bytes.len()),
@@ -44,21 +44,21 @@ impl Blocks {
     /// Frees the block before that of this entry. Calling it for each entry in turn frees all but
     /// the last block.
     pub(in crate::import) fn free_before(&mut self, index: usize) {
-        if let Some(before) = self.places[index].block.checked_sub(1) {
+        if let Some(before) = self.locations[index].block.checked_sub(1) {
             self.blocks[before as usize] = Vec::new();
         }
     }
 
     pub(in crate::import) const fn len(&self) -> usize {
-        self.places.len()
+        self.locations.len()
     }
 
     pub(in crate::import) fn get(&self, index: usize) -> &[u8] {
-        let Place {
+        let Location {
             block,
             start,
             length,
-        } = self.places[index];
+        } = self.locations[index];
         &self.blocks[block as usize][start as usize..][..length as usize]
     }
 }

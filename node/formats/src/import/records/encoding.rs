@@ -5,7 +5,7 @@
 //!
 //! | part | bytes |
 //! |---|---|
-//! | a text | 0 if there is none, 1 and its length and UTF-8, or 2 plus its number among the file's [`Words`] |
+//! | a text | 0 if there is none, 1 and its length and UTF-8, or 2 plus its number among the file's [`Dictionary`] |
 //! | a text with a digest | a word with a zero byte in the digest's place, and the digest's six bytes |
 //! | a value | 0 and the length and UTF-8 of a text, or 1 and any other value in bincode |
 //!
@@ -21,40 +21,40 @@ use allod_protocol::model::{
 use data_encoding::HEXLOWER;
 
 use crate::import::{
-    Identity, ImportItem,
+    ImportItem, RecordIdentity,
     limits::{NATURAL_KEYS_MAX, WORD_MAX_BYTES, WORDS_MAX},
 };
 
-const NONE: usize = 0;
-const SPELLED: usize = 1;
-const FIRST_WORD: usize = 2;
-const TEXT: usize = 0;
-const OTHER: usize = 1;
+const TAG_ABSENT: usize = 0;
+const TAG_LITERAL: usize = 1;
+const TAG_FIRST_WORD: usize = 2;
+const TAG_TEXT_VALUE: usize = 0;
+const TAG_OTHER_VALUE: usize = 1;
 /// Stands in a word for a short digest, which differs in each record.
-const GAP: char = '\0';
+const DIGEST_PLACEHOLDER: char = '\0';
 const DIGEST_BYTES: usize = 6;
 
 /// The texts that many records of a file repeat: names, and what surrounds the digests in ids and
 /// natural keys.
 #[derive(Clone, Default)]
-pub(in crate::import) struct Words {
-    all: Vec<String>,
+pub(in crate::import) struct Dictionary {
+    words: Vec<String>,
     numbers: HashMap<String, usize>,
 }
 
 /// What a record begins with, which is read without allocating.
 #[derive(PartialEq, Eq, Hash)]
-pub(super) struct Label<'b> {
+pub(super) struct RecordPrefix<'b> {
     pub(super) kind: Cow<'b, str>,
     pub(super) about: Option<Cow<'b, str>>,
-    pub(super) given: Option<Cow<'b, str>>,
+    pub(super) source_id: Option<Cow<'b, str>>,
 }
 
-impl Words {
+impl Dictionary {
     #[cfg(not(target_arch = "wasm32"))]
     pub(super) fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
-        for word in &self.all {
+        for word in &self.words {
             put_str(&mut bytes, word);
         }
         bytes
@@ -65,8 +65,8 @@ impl Words {
         let mut words = Self::default();
         while !bytes.is_empty() {
             // A word that comes twice would shift the numbers of those behind it.
-            let next = words.all.len();
-            if words.number(take_str(&mut bytes)?)? != next {
+            let next = words.words.len();
+            if words.intern(take_str(&mut bytes)?)? != next {
                 return None;
             }
         }
@@ -74,16 +74,16 @@ impl Words {
     }
 
     /// The number of a word, which is added if it is new and within the limits.
-    fn number(&mut self, word: &str) -> Option<usize> {
+    fn intern(&mut self, word: &str) -> Option<usize> {
         if let Some(number) = self.numbers.get(word) {
             return Some(*number);
         }
-        let number = self.all.len();
+        let number = self.words.len();
         if number >= WORDS_MAX || word.len() > WORD_MAX_BYTES {
             return None;
         }
 
-        self.all.push(word.to_owned());
+        self.words.push(word.to_owned());
         self.numbers.insert(word.to_owned(), number);
         Some(number)
     }
@@ -98,17 +98,17 @@ impl Words {
         self.put_word(to, record.kind.as_str());
         match about {
             Some(about) => self.put_word(to, about),
-            None => put_number(to, NONE),
+            None => put_varint(to, TAG_ABSENT),
         }
 
-        match &identity.given {
-            Some(given) => put_spelled(to, given),
-            None => put_number(to, NONE),
+        match &identity.source_id {
+            Some(given) => put_literal(to, given),
+            None => put_varint(to, TAG_ABSENT),
         }
 
         self.put_key(to, record.id.as_str());
-        put_number(to, identity.likely.len());
-        for key in &identity.likely {
+        put_varint(to, identity.natural_keys.len());
+        for key in &identity.natural_keys {
             self.put_key(to, key);
         }
         self.put_fields(to, fields);
@@ -119,14 +119,14 @@ impl Words {
         to: &mut Vec<u8>,
         fields: &[(FieldName, Value)],
     ) {
-        put_number(to, fields.len());
+        put_varint(to, fields.len());
         for (name, value) in fields {
             self.put_word(to, name.as_str());
             if let Value::Scalar(Scalar::Text(text)) = value {
-                put_number(to, TEXT);
+                put_varint(to, TAG_TEXT_VALUE);
                 put_str(to, text);
             } else {
-                put_number(to, OTHER);
+                put_varint(to, TAG_OTHER_VALUE);
                 let written =
                     bincode::serde::encode_into_std_write(value, to, bincode::config::standard());
                 written.expect("a value always encodes");
@@ -135,44 +135,48 @@ impl Words {
     }
 
     fn put_word(&mut self, to: &mut Vec<u8>, text: &str) {
-        let number = if text.contains(GAP) {
+        let number = if text.contains(DIGEST_PLACEHOLDER) {
             None
         } else {
-            self.number(text)
+            self.intern(text)
         };
         match number {
-            Some(number) => put_number(to, FIRST_WORD + number),
-            None => put_spelled(to, text),
+            Some(number) => put_varint(to, TAG_FIRST_WORD + number),
+            None => put_literal(to, text),
         }
     }
 
     /// Writes a text that is unique in its file, but perhaps only by a digest.
     fn put_key(&mut self, to: &mut Vec<u8>, text: &str) {
         let found =
-            around_digest(text).and_then(|(word, digest)| Some((self.number(&word)?, digest)));
+            extract_digest(text).and_then(|(word, digest)| Some((self.intern(&word)?, digest)));
         let Some((number, digest)) = found else {
-            return put_spelled(to, text);
+            return put_literal(to, text);
         };
-        put_number(to, FIRST_WORD + number);
+        put_varint(to, TAG_FIRST_WORD + number);
         to.extend_from_slice(&digest);
     }
 
-    pub(super) fn take_label<'b>(&'b self, from: &mut &'b [u8]) -> Option<Label<'b>> {
-        Some(Label {
+    pub(super) fn take_prefix<'b>(&'b self, from: &mut &'b [u8]) -> Option<RecordPrefix<'b>> {
+        Some(RecordPrefix {
             kind: self.take_text(from)??,
             about: self.take_text(from)?,
-            given: self.take_text(from)?,
+            source_id: self.take_text(from)?,
         })
     }
 
     /// Reads a record up to its fields, and leaves them in `from`.
     pub(super) fn take_head<'b>(&'b self, from: &mut &'b [u8]) -> Option<ImportItem> {
-        let Label { kind, about, given } = self.take_label(from)?;
+        let RecordPrefix {
+            kind,
+            about,
+            source_id: given,
+        } = self.take_prefix(from)?;
         let text = self.take_text(from)??;
         let id = RecordId::parse(&text)
             .ok()
             .filter(|id| id.as_str() == text)?;
-        let count = take_number(from).filter(|count| *count <= NATURAL_KEYS_MAX)?;
+        let count = take_varint(from).filter(|count| *count <= NATURAL_KEYS_MAX)?;
         let mut likely = Vec::with_capacity(count);
         for _ in 0..count {
             likely.push(self.take_text(from)??.into_owned());
@@ -184,9 +188,9 @@ impl Words {
                 id,
             },
             fields: Vec::new(),
-            identity: Identity {
-                given: given.map(Cow::into_owned),
-                likely,
+            identity: RecordIdentity {
+                source_id: given.map(Cow::into_owned),
+                natural_keys: likely,
             },
             about: about.map(Cow::into_owned),
         })
@@ -198,7 +202,7 @@ impl Words {
         from: &mut &'b [u8],
         mut check: impl FnMut(Value) -> Option<Value>,
     ) -> Option<Vec<(FieldName, Value)>> {
-        let count = take_number(from)?;
+        let count = take_varint(from)?;
         // A row may still get its amount.
         let mut fields = Vec::with_capacity(count.min(FIELDS_PER_RECORD_MAX) + 1);
         for _ in 0..count {
@@ -210,12 +214,15 @@ impl Words {
 
     /// The inner `None` says that there is no text.
     fn take_text<'b>(&'b self, from: &mut &'b [u8]) -> Option<Option<Cow<'b, str>>> {
-        let word = match take_number(from)? {
-            NONE => return Some(None),
-            SPELLED => return Some(Some(take_str(from)?.into())),
-            number => self.all.get(number - FIRST_WORD)?,
+        let word = match take_varint(from)? {
+            TAG_ABSENT => return Some(None),
+            TAG_LITERAL => return Some(Some(take_str(from)?.into())),
+            number => self.words.get(number - TAG_FIRST_WORD)?,
         };
-        let Some(gap) = word.bytes().position(|byte| char::from(byte) == GAP) else {
+        let Some(gap) = word
+            .bytes()
+            .position(|byte| char::from(byte) == DIGEST_PLACEHOLDER)
+        else {
             return Some(Some(word.into()));
         };
 
@@ -227,8 +234,9 @@ impl Words {
     }
 }
 
-/// Splits a text into its first run of twelve hex digits, and the rest with a [`GAP`] in its place.
-fn around_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
+/// Splits a text into its first run of twelve hex digits, and the rest with a
+/// [`DIGEST_PLACEHOLDER`] in its place.
+fn extract_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
     let mut run = 0;
     let last = text.bytes().position(|byte| {
         run = if matches!(byte, b'0'..=b'9' | b'a'..=b'f') {
@@ -239,7 +247,7 @@ fn around_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
         run == 2 * DIGEST_BYTES
     });
     let end = last? + 1;
-    if text.contains(GAP) {
+    if text.contains(DIGEST_PLACEHOLDER) {
         return None;
     }
 
@@ -249,7 +257,12 @@ fn around_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
         .decode_mut(&text.as_bytes()[start..end], &mut digest)
         .ok()?;
     Some((
-        [&text[..start], GAP.encode_utf8(&mut [0]), &text[end..]].concat(),
+        [
+            &text[..start],
+            DIGEST_PLACEHOLDER.encode_utf8(&mut [0]),
+            &text[end..],
+        ]
+        .concat(),
         digest,
     ))
 }
@@ -257,9 +270,9 @@ fn around_digest(text: &str) -> Option<(String, [u8; DIGEST_BYTES])> {
 fn take_value(from: &mut &[u8]) -> Option<Value> {
     // bincode counts a number as its size in memory, which for a list is more than its encoding.
     const CLAIMED_MAX_BYTES: usize = 2 * VALUE_MAX_BYTES;
-    match take_number(from)? {
-        TEXT => Some(Value::text(take_str(from)?)),
-        OTHER => {
+    match take_varint(from)? {
+        TAG_TEXT_VALUE => Some(Value::text(take_str(from)?)),
+        TAG_OTHER_VALUE => {
             let config = bincode::config::standard().with_limit::<CLAIMED_MAX_BYTES>();
             let (value, length) = bincode::serde::decode_from_slice(from, config).ok()?;
             from.split_off(..length).map(|_| value)
@@ -268,22 +281,22 @@ fn take_value(from: &mut &[u8]) -> Option<Value> {
     }
 }
 
-fn put_spelled(to: &mut Vec<u8>, text: &str) {
-    put_number(to, SPELLED);
+fn put_literal(to: &mut Vec<u8>, text: &str) {
+    put_varint(to, TAG_LITERAL);
     put_str(to, text);
 }
 
 fn put_str(to: &mut Vec<u8>, text: &str) {
-    put_number(to, text.len());
+    put_varint(to, text.len());
     to.extend_from_slice(text.as_bytes());
 }
 
 fn take_str<'b>(from: &mut &'b [u8]) -> Option<&'b str> {
-    let length = take_number(from)?;
+    let length = take_varint(from)?;
     str::from_utf8(from.split_off(..length)?).ok()
 }
 
-fn put_number(to: &mut Vec<u8>, mut number: usize) {
+fn put_varint(to: &mut Vec<u8>, mut number: usize) {
     while number >= 0x80 {
         to.push(number as u8 | 0x80);
         number >>= 7;
@@ -292,7 +305,7 @@ fn put_number(to: &mut Vec<u8>, mut number: usize) {
 }
 
 /// Reads a number of up to five bytes, which is enough for the length of any text in a file.
-fn take_number(from: &mut &[u8]) -> Option<usize> {
+fn take_varint(from: &mut &[u8]) -> Option<usize> {
     let mut number = 0_u64;
     for shift in [0, 7, 14, 21, 28] {
         let byte = *from.split_off_first()?;

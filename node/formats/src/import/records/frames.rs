@@ -3,17 +3,17 @@
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{limits::FIELDS_PER_RECORD_MAX, value::Value};
 
-use super::{Records, Words};
+use super::{Dictionary, Records};
 use crate::import::{
     Budget,
     limits::{HEAD_MAX_BYTES, RECORDS_MAX},
 };
 
 impl Records {
-    /// Begins a list with the first frame of [`Self::frames`].
-    pub(in crate::import) fn with_words(frame: &[u8]) -> Result<Self, Stopped> {
+    /// Begins a list with the first frame of [`Self::send_frames`].
+    pub(in crate::import) fn from_dictionary_frame(frame: &[u8]) -> Result<Self, Stopped> {
         Ok(Self {
-            words: Words::decode(frame).ok_or(Stopped::Crashed)?,
+            dictionary: Dictionary::decode(frame).ok_or(Stopped::Crashed)?,
             ..Self::default()
         })
     }
@@ -28,7 +28,7 @@ impl Records {
         let mut rest = frame;
         let mut field_count = 0;
         let mut cause = Stopped::Crashed;
-        let mut item = self.words.take_head(&mut rest).ok_or(cause)?;
+        let mut item = self.dictionary.take_head(&mut rest).ok_or(cause)?;
         if frame.len() - rest.len() > HEAD_MAX_BYTES {
             return Err(Stopped::Output);
         }
@@ -38,18 +38,18 @@ impl Records {
             if field_count > FIELDS_PER_RECORD_MAX {
                 return None;
             }
-            let value = value.checked().ok()?;
-            if !budget.takes_value(&value) {
+            let value = value.validated().ok()?;
+            if !budget.charge_value(&value) {
                 cause = Stopped::Output;
                 return None;
             }
             Some(value)
         };
-        item.fields = self.words.take_fields(&mut rest, check).ok_or(cause)?;
+        item.fields = self.dictionary.take_fields(&mut rest, check).ok_or(cause)?;
         if item.fields.is_empty() || !rest.is_empty() {
             return Err(Stopped::Crashed);
         }
-        if !budget.takes_record(&item) || self.len() == RECORDS_MAX {
+        if !budget.charge_record(&item) || self.len() == RECORDS_MAX {
             return Err(Stopped::Output);
         }
 
@@ -58,11 +58,11 @@ impl Records {
     }
 
     /// The file's words, and then each record.
-    pub(in crate::import) fn frames<E>(
+    pub(in crate::import) fn send_frames<E>(
         &self,
         send: &mut dyn FnMut(&[u8]) -> Result<(), E>,
     ) -> Result<(), E> {
-        send(&self.words.encode())?;
+        send(&self.dictionary.encode())?;
         (0..self.len()).try_for_each(|index| send(self.rows.get(index)))
     }
 }

@@ -4,13 +4,13 @@ use allod_protocol::model::{path::FieldName, value::Value};
 use proptest::prelude::*;
 
 use super::*;
-use crate::import::{self, Hints, Identity, limits::WORDS_MAX};
+use crate::import::{self, Hints, RecordIdentity, limits::WORDS_MAX};
 
 fn item(path: &str, given: Option<&str>, about: Option<&str>) -> ImportItem {
     ImportItem {
-        identity: Identity {
-            given: given.map(str::to_owned),
-            likely: Vec::new(),
+        identity: RecordIdentity {
+            source_id: given.map(str::to_owned),
+            natural_keys: Vec::new(),
         },
         about: about.map(str::to_owned),
         ..ImportItem::new(
@@ -24,7 +24,7 @@ proptest! {
     #[test]
     fn any_texts_come_back_as_they_were(texts in prop::collection::vec("[a-f0-9]{0,14}[\0é:A]?[a-f0-9]{0,14}", 1..9)) {
         let mut one = item("note/2026-01-01-00ab12cd34ef-2", Some(&texts[0]), texts.last().map(String::as_str));
-        one.identity.likely = texts;
+        one.identity.natural_keys = texts;
         let records: Records = [one.clone(), one.clone()].into_iter().collect();
         prop_assert_eq!(records.iter().collect::<Vec<_>>(), [one.clone(), one]);
     }
@@ -63,7 +63,7 @@ fn only_the_last_record_with_an_identifier_is_kept_for_each_kind_and_subject() {
         item("note/f", Some("id:1"), None),
     ];
     let mut records: Records = items.iter().cloned().collect();
-    records.keep_newest();
+    records.drop_superseded();
     assert_eq!(records.iter().collect::<Vec<_>>(), items[1..]);
 }
 

@@ -4,7 +4,7 @@
 //! Base64. A card without its END is reported and skipped, since importing half a card would lose
 //! the missing fields.
 
-use super::property::Carrier;
+use super::property::TransferEncoding;
 use crate::import::{Reason, limits::PROPERTIES_PER_CARD_MAX};
 
 pub(super) struct Card<'b> {
@@ -26,12 +26,12 @@ pub(super) enum Piece<'b> {
 }
 
 pub(super) fn begins_card(line: &str) -> bool {
-    is_mark(line.as_bytes(), b"BEGIN")
+    is_delimiter(line.as_bytes(), b"BEGIN")
 }
 
 /// `BEGIN:VCARD` or `END:VCARD`, in any case and with blanks around the colon, as some phones write
 /// it.
-fn is_mark(line: &[u8], word: &[u8]) -> bool {
+fn is_delimiter(line: &[u8], word: &[u8]) -> bool {
     if line.len() > 64 {
         return false;
     }
@@ -46,18 +46,18 @@ fn is_mark(line: &[u8], word: &[u8]) -> bool {
 /// An iterator over a file's cards, which holds one at a time.
 pub(super) struct Cards<'b> {
     body: &'b [u8],
-    at: usize,
-    number: u64,
+    offset: usize,
+    line_number: u64,
     /// The line of a BEGIN that has already been read, where the next card begins.
     begun_at: Option<u64>,
 }
 
 /// A property that the next line may continue. `start` and `end` are offsets in the file.
-struct Open {
+struct OpenProperty {
     number: u64,
     start: usize,
     end: usize,
-    carrier: Carrier,
+    transfer_encoding: TransferEncoding,
     /// Whether the card of an `AGENT:` is being read, up to that card's END.
     in_agent: bool,
 }
@@ -66,39 +66,39 @@ impl<'b> Cards<'b> {
     pub(super) fn new(body: &'b [u8]) -> Self {
         Self {
             body,
-            at: 0,
-            number: 0,
+            offset: 0,
+            line_number: 0,
             begun_at: None,
         }
     }
 
     /// Returns the next line's number, start and end.
-    fn line(&mut self) -> Option<(u64, usize, usize)> {
-        if self.at >= self.body.len() {
+    fn next_line(&mut self) -> Option<(u64, usize, usize)> {
+        if self.offset >= self.body.len() {
             return None;
         }
 
-        let start = self.at;
+        let start = self.offset;
         let end = self.body[start..]
             .iter()
             .position(|byte| *byte == b'\n')
             .map_or(self.body.len(), |at| start + at);
-        self.at = end + 1;
-        self.number += 1;
+        self.offset = end + 1;
+        self.line_number += 1;
         let end = if end > start && self.body[end - 1] == b'\r' {
             end - 1
         } else {
             end
         };
-        Some((self.number, start, end))
+        Some((self.line_number, start, end))
     }
 
     /// The rest of the card that begins on line `begin`.
-    fn card(&mut self, begin: u64) -> Piece<'b> {
+    fn read_card(&mut self, begin: u64) -> Piece<'b> {
         let body = self.body;
         let mut lines: Vec<Line<'b>> = Vec::new();
-        let mut open: Option<Open> = None;
-        let close = |lines: &mut Vec<Line<'b>>, open: &mut Option<Open>| {
+        let mut open: Option<OpenProperty> = None;
+        let close = |lines: &mut Vec<Line<'b>>, open: &mut Option<OpenProperty>| {
             if let Some(open) = open.take()
                 && lines.len() <= PROPERTIES_PER_CARD_MAX
             {
@@ -109,18 +109,18 @@ impl<'b> Cards<'b> {
             }
         };
 
-        while let Some((number, start, end)) = self.line() {
+        while let Some((number, start, end)) = self.next_line() {
             let line = &body[start..end];
             if let Some(open) = &mut open
-                && open.continues(body, line)
-                && (open.in_agent || !is_mark(line, b"END"))
+                && open.is_continued_by(body, line)
+                && (open.in_agent || !is_delimiter(line, b"END"))
             {
                 open.end = end;
-                open.in_agent &= !is_mark(line, b"END");
+                open.in_agent &= !is_delimiter(line, b"END");
                 continue;
             }
 
-            if is_mark(line, b"END") {
+            if is_delimiter(line, b"END") {
                 close(&mut lines, &mut open);
                 if lines.len() > PROPERTIES_PER_CARD_MAX {
                     let most = PROPERTIES_PER_CARD_MAX as u64;
@@ -132,7 +132,7 @@ impl<'b> Cards<'b> {
                 return Piece::Card(Card { line: begin, lines });
             }
 
-            if is_mark(line, b"BEGIN") {
+            if is_delimiter(line, b"BEGIN") {
                 if let Some(open) = &mut open
                     && is_empty_agent(&body[open.start..open.end])
                 {
@@ -147,11 +147,11 @@ impl<'b> Cards<'b> {
             close(&mut lines, &mut open);
             if !line.trim_ascii().is_empty() {
                 let head = line.split(|byte| *byte == b':').next().unwrap_or_default();
-                open = Some(Open {
+                open = Some(OpenProperty {
                     number,
                     start,
                     end,
-                    carrier: Carrier::of(head),
+                    transfer_encoding: TransferEncoding::from_parameters(head),
                     in_agent: false,
                 });
             }
@@ -169,7 +169,7 @@ impl<'b> Iterator for Cards<'b> {
 
     fn next(&mut self) -> Option<Piece<'b>> {
         if let Some(begin) = self.begun_at.take() {
-            return Some(self.card(begin));
+            return Some(self.read_card(begin));
         }
 
         let mut stray: Option<(u64, u64)> = None;
@@ -177,11 +177,11 @@ impl<'b> Iterator for Cards<'b> {
             line,
             why: Reason::OutsideCards { lines },
         };
-        while let Some((number, start, end)) = self.line() {
+        while let Some((number, start, end)) = self.next_line() {
             let line = &self.body[start..end];
-            if is_mark(line, b"BEGIN") {
+            if is_delimiter(line, b"BEGIN") {
                 let Some(stray) = stray else {
-                    return Some(self.card(number));
+                    return Some(self.read_card(number));
                 };
                 self.begun_at = Some(number);
                 return Some(outside(stray));
@@ -195,19 +195,19 @@ impl<'b> Iterator for Cards<'b> {
     }
 }
 
-impl Open {
+impl OpenProperty {
     /// Whether `line` belongs to this property.
-    fn continues(&self, body: &[u8], line: &[u8]) -> bool {
+    fn is_continued_by(&self, body: &[u8], line: &[u8]) -> bool {
         if self.in_agent || line.starts_with(b" ") || line.starts_with(b"\t") {
             return true;
         }
-        match self.carrier {
-            Carrier::QuotedPrintable => body[self.start..self.end].ends_with(b"="),
-            Carrier::Base64 => {
+        match self.transfer_encoding {
+            TransferEncoding::QuotedPrintable => body[self.start..self.end].ends_with(b"="),
+            TransferEncoding::Base64 => {
                 let is_digit = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/=".contains(byte);
                 !line.is_empty() && line.iter().all(is_digit)
             }
-            Carrier::Plain => false,
+            TransferEncoding::Plain => false,
         }
     }
 }

@@ -19,7 +19,7 @@ pub(super) struct Property {
     /// The unfolded value, still in its transfer encoding. An AGENT keeps its lines.
     value: Vec<u8>,
     charset: Charset,
-    carrier: Carrier,
+    transfer_encoding: TransferEncoding,
 }
 
 /// A parameter such as `TYPE=WORK`. A bare word, as in version 2.1, is a type.
@@ -31,15 +31,15 @@ struct Parameter {
 
 /// A value's transfer encoding. Both `;quoted-printable` and `;ENCODING=B` occur.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Carrier {
+pub(super) enum TransferEncoding {
     Plain,
     QuotedPrintable,
     Base64,
 }
 
-impl Carrier {
+impl TransferEncoding {
     /// Reads the encoding from the parameters before the colon.
-    pub(super) fn of(head: &[u8]) -> Self {
+    pub(super) fn from_parameters(head: &[u8]) -> Self {
         let head = String::from_utf8_lossy(head);
         for parameter in head.split(';').skip(1) {
             let parameter = parameter.trim().to_ascii_uppercase();
@@ -66,7 +66,7 @@ impl Carrier {
 #[derive(Clone, Copy)]
 struct Charset {
     /// The declared charset, unless it is UTF-8, which is tried first anyway.
-    named: Option<&'static Encoding>,
+    declared: Option<&'static Encoding>,
     /// The detected encoding of the file.
     of_file: &'static Encoding,
 }
@@ -75,7 +75,7 @@ impl Charset {
     /// Version 2.1 declares a charset for each property, sometimes wrongly. So text that is mostly
     /// valid UTF-8 is read as that.
     fn decode(self, bytes: &[u8]) -> String {
-        if let Some(wide) = self.wide() {
+        if let Some(wide) = self.multi_byte() {
             return wide.decode_without_bom_handling(bytes).0.into_owned();
         }
 
@@ -91,7 +91,7 @@ impl Charset {
         } else {
             self.of_file
         };
-        self.named
+        self.declared
             .unwrap_or(of_file)
             .decode_without_bom_handling(bytes)
             .0
@@ -99,8 +99,8 @@ impl Charset {
     }
 
     /// The declared charset if it is multi-byte. Its bytes may look like ASCII letters or escapes.
-    fn wide(self) -> Option<&'static Encoding> {
-        self.named.filter(|charset| !charset.is_single_byte())
+    fn multi_byte(self) -> Option<&'static Encoding> {
+        self.declared.filter(|charset| !charset.is_single_byte())
     }
 }
 
@@ -118,19 +118,19 @@ pub(super) enum Content {
 impl Property {
     /// Parses a property, or returns `None` if it has no colon. `of_file` is the file's encoding.
     /// `indents_soft_breaks` says that a space follows each soft break.
-    pub(super) fn read(
+    pub(super) fn parse(
         raw: &[u8],
         of_file: &'static Encoding,
         indents_soft_breaks: bool,
     ) -> Option<Self> {
-        let carrier = Carrier::of(&raw[..colon(raw)?]);
+        let carrier = TransferEncoding::from_parameters(&raw[..find_colon(raw)?]);
         let unfolded = unfold(raw, carrier, indents_soft_breaks);
         let undeclared = Charset {
-            named: None,
+            declared: None,
             of_file,
         };
-        let mut colon = colon(&unfolded)?;
-        let (mut group, mut name, mut parameters) = head(&unfolded[..colon], undeclared);
+        let mut colon = find_colon(&unfolded)?;
+        let (mut group, mut name, mut parameters) = parse_head(&unfolded[..colon], undeclared);
         let ends_in_label = parameters.last().is_some_and(|last| last.name == "LABEL");
 
         if name == "ADR" && ends_in_label && !unfolded[..colon].ends_with(b"\"") {
@@ -143,11 +143,11 @@ impl Property {
                 .iter()
                 .rposition(|byte| *byte == b':')
                 .map_or(0, |index| index + 1);
-            (group, name, parameters) = head(&unfolded[..colon], undeclared);
+            (group, name, parameters) = parse_head(&unfolded[..colon], undeclared);
         }
 
         let value = if name == "AGENT" {
-            raw[self::colon(raw)? + 1..].to_vec()
+            raw[self::find_colon(raw)? + 1..].to_vec()
         } else {
             unfolded[colon + 1..].to_vec()
         };
@@ -156,7 +156,7 @@ impl Property {
             .find(|parameter| parameter.name == "CHARSET");
         let declared = declared.and_then(|charset| Encoding::for_label(charset.value.as_bytes()));
         let charset = Charset {
-            named: declared.filter(|declared| *declared != UTF_8),
+            declared: declared.filter(|declared| *declared != UTF_8),
             of_file,
         };
 
@@ -166,7 +166,7 @@ impl Property {
             parameters,
             value,
             charset,
-            carrier,
+            transfer_encoding: carrier,
         })
     }
 
@@ -197,7 +197,7 @@ impl Property {
     }
 
     /// The name with the parameters that no other field keeps.
-    pub(super) fn rest(&self) -> String {
+    pub(super) fn remaining_parameters(&self) -> String {
         let mut rest = self.name.clone();
         for Parameter { name, value } in &self.parameters {
             let has_own_field = matches!(
@@ -212,23 +212,23 @@ impl Property {
     }
 
     /// The value as it was written.
-    pub(super) fn text(&self) -> String {
+    pub(super) fn raw_text(&self) -> String {
         self.charset.decode(&self.value).trim().to_owned()
     }
 
     /// Decodes the value, or returns `None` if it is invalid.
-    pub(super) fn content(&self, version: Option<&str>) -> Option<Content> {
+    pub(super) fn decode(&self, version: Option<&str>) -> Option<Content> {
         if self.name == "AGENT" {
-            return Some(Content::Text(self.text().replace("\r\n", "\n")));
+            return Some(Content::Text(self.raw_text().replace("\r\n", "\n")));
         }
-        match self.carrier {
-            Carrier::Base64 => self.base64(),
-            Carrier::QuotedPrintable => Some(self.quoted_printable()),
-            Carrier::Plain => self.plain(version.unwrap_or("3.0")),
+        match self.transfer_encoding {
+            TransferEncoding::Base64 => self.decode_base64(),
+            TransferEncoding::QuotedPrintable => Some(self.decode_quoted_printable()),
+            TransferEncoding::Plain => self.decode_plain(version.unwrap_or("3.0")),
         }
     }
 
-    fn plain(&self, version: &str) -> Option<Content> {
+    fn decode_plain(&self, version: &str) -> Option<Content> {
         let value_type = self
             .parameter("VALUE")
             .map(|word| format!(";VALUE={word}"))
@@ -248,7 +248,7 @@ impl Property {
 
         let values = card.entries.into_iter().nth(1)?.values;
         if self.separator().is_some() {
-            return Some(Content::Parts(values.into_iter().map(part).collect()));
+            return Some(Content::Parts(values.into_iter().map(part_text).collect()));
         }
 
         let mut values = values.into_iter();
@@ -259,13 +259,13 @@ impl Property {
                 media_type: data.content_type,
             }),
             // Numbers, dates and lists are kept as they were written.
-            _ => Some(Content::Text(self.text())),
+            _ => Some(Content::Text(self.raw_text())),
         }
     }
 
     /// Decodes the Base64 of old cards. A picture stays binary even if it happens to be valid
     /// UTF-8.
-    fn base64(&self) -> Option<Content> {
+    fn decode_base64(&self) -> Option<Content> {
         let digits: Vec<u8> = self
             .value
             .iter()
@@ -292,9 +292,9 @@ impl Property {
     }
 
     /// Decodes quoted-printable. A separator or an escape that is itself encoded is literal text.
-    fn quoted_printable(&self) -> Content {
+    fn decode_quoted_printable(&self) -> Content {
         let separator = self.separator();
-        let has_escapes = self.charset.wide().is_none();
+        let has_escapes = self.charset.multi_byte().is_none();
         let mut parts = vec![Vec::new()];
         let mut rest = self.value.trim_ascii_end();
         while let [first, after @ ..] = rest {
@@ -347,7 +347,7 @@ impl Property {
 pub(super) const OMITTED_YEAR: &str = "X-APPLE-OMIT-YEAR";
 
 /// Parses the group, name and parameters before the colon.
-fn head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter>) {
+fn parse_head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter>) {
     let head = charset.decode(head);
     let mut quoted = false;
     let mut parts = head.split(|letter| {
@@ -377,7 +377,7 @@ fn head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter
     )
 }
 
-fn part(value: VCardValue) -> String {
+fn part_text(value: VCardValue) -> String {
     match value {
         VCardValue::Text(text) => text,
         VCardValue::Component(texts) => texts.join(", "),
@@ -386,7 +386,7 @@ fn part(value: VCardValue) -> String {
 }
 
 /// The first colon that is not in quotation marks, or the first where a mark never closes.
-fn colon(property: &[u8]) -> Option<usize> {
+fn find_colon(property: &[u8]) -> Option<usize> {
     let mut quoted = false;
     let outside = property.iter().position(|byte| {
         quoted ^= *byte == b'"';
@@ -396,29 +396,31 @@ fn colon(property: &[u8]) -> Option<usize> {
 }
 
 /// Removes line ends, the space after each, and the `=` of soft breaks.
-fn unfold(raw: &[u8], encoding: Carrier, indents_soft_breaks: bool) -> Vec<u8> {
+fn unfold(raw: &[u8], encoding: TransferEncoding, indents_soft_breaks: bool) -> Vec<u8> {
     let mut lines = raw
         .split(|byte| *byte == b'\n')
         .map(|line| line.strip_suffix(b"\r").unwrap_or(line));
     let mut unfolded = lines.next().unwrap_or_default().to_vec();
     for line in lines {
-        let is_soft = encoding == Carrier::QuotedPrintable && unfolded.ends_with(b"=");
+        let is_soft = encoding == TransferEncoding::QuotedPrintable && unfolded.ends_with(b"=");
         if is_soft {
             unfolded.pop();
         }
-        let is_indented = (!is_soft || indents_soft_breaks) && begins_blank(line);
+        let is_indented = (!is_soft || indents_soft_breaks) && starts_with_blank(line);
         unfolded.extend_from_slice(if is_indented { &line[1..] } else { line });
     }
     unfolded
 }
 
-fn begins_blank(line: &[u8]) -> bool {
+fn starts_with_blank(line: &[u8]) -> bool {
     matches!(line, [b' ' | b'\t', ..])
 }
 
 /// How many soft breaks a quoted-printable property has, and how many of them a blank follows.
-pub(super) fn soft_breaks(raw: &[u8]) -> (usize, usize) {
-    if colon(raw).is_none_or(|colon| Carrier::of(&raw[..colon]) != Carrier::QuotedPrintable) {
+pub(super) fn count_soft_breaks(raw: &[u8]) -> (usize, usize) {
+    if find_colon(raw).is_none_or(|colon| {
+        TransferEncoding::from_parameters(&raw[..colon]) != TransferEncoding::QuotedPrintable
+    }) {
         return (0, 0);
     }
 
@@ -430,7 +432,7 @@ pub(super) fn soft_breaks(raw: &[u8]) -> (usize, usize) {
         .zip(lines.skip(1))
         .filter(|(line, _)| line.ends_with(b"="));
     breaks.fold((0, 0), |(all, indented), (_, next)| {
-        (all + 1, indented + usize::from(begins_blank(next)))
+        (all + 1, indented + usize::from(starts_with_blank(next)))
     })
 }
 
@@ -439,12 +441,12 @@ mod tests {
     use super::*;
 
     fn read(raw: &[u8]) -> Property {
-        let (all, indented) = soft_breaks(raw);
-        Property::read(raw, WINDOWS_1252, all == indented).unwrap()
+        let (all, indented) = count_soft_breaks(raw);
+        Property::parse(raw, WINDOWS_1252, all == indented).unwrap()
     }
 
     fn text(raw: &[u8], version: &str) -> String {
-        match read(raw).content(Some(version)).unwrap() {
+        match read(raw).decode(Some(version)).unwrap() {
             Content::Text(text) => text,
             Content::Parts(parts) => parts.join("|"),
             Content::Bytes { bytes, .. } => format!("{bytes:?}"),
@@ -536,7 +538,7 @@ mod tests {
     fn a_colon_in_an_address_label_does_not_shift_the_address() {
         let property = read(b"ADR;TYPE=work;LABEL=1 rue A^n: B:x\\ny:;;1 rue A;Lyon;;69001;France");
         assert_eq!(property.parameter("LABEL"), Some("1 rue A^n: B:x\\ny"));
-        let Some(Content::Parts(parts)) = property.content(Some("4.0")) else {
+        let Some(Content::Parts(parts)) = property.decode(Some("4.0")) else {
             panic!()
         };
         assert_eq!(parts, ["", "", "1 rue A", "Lyon", "", "69001", "France"]);
@@ -549,8 +551,8 @@ mod tests {
             (property.name.as_str(), property.group.as_deref()),
             ("EMAIL", Some("item1"))
         );
-        assert_eq!(property.rest(), "EMAIL;LANGUAGE=fr");
+        assert_eq!(property.remaining_parameters(), "EMAIL;LANGUAGE=fr");
         assert_eq!(read(b"TEL;WORK;VOICE;FAX;8BIT:1").types(), ["work", "fax"]);
-        assert!(Property::read(b"no colon", UTF_8, true).is_none());
+        assert!(Property::parse(b"no colon", UTF_8, true).is_none());
     }
 }

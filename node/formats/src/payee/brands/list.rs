@@ -9,18 +9,18 @@ use std::collections::HashMap;
 use super::{Brand, Country};
 use crate::payee::{category, spelling};
 
-pub(super) const OWN: &str = include_str!("own.txt");
-pub(super) const OPEN: &str = include_str!("open.txt");
+pub(super) const OWN_LIST: &str = include_str!("own.txt");
+pub(super) const OPEN_LIST: &str = include_str!("open.txt");
 /// These may stand before a name without being part of it.
-const OPENINGS: [&str; 9] = ["the", "www", "sa", "sas", "sarl", "snc", "ets", "ste", "fa"];
+const NAME_PREFIXES: [&str; 9] = ["the", "www", "sa", "sas", "sarl", "snc", "ets", "ste", "fa"];
 /// A name of the open list that ends with one of these is also an address, after which other
 /// businesses are named.
-const PLACES: [&str; 9] = [
+const ADDRESS_WORDS: [&str; 9] = [
     "street", "road", "avenue", "lane", "square", "park", "hill", "bridge", "valley",
 ];
 /// Companies that give their customers addresses at their own domain, so that a mail from it proves
 /// nothing.
-const MAILBOXES: [&str; 12] = [
+const MAIL_PROVIDER_DOMAINS: [&str; 12] = [
     "orange.fr",
     "free.fr",
     "sfr.fr",
@@ -60,27 +60,27 @@ pub(super) struct Alias {
     pub(super) brand: Brand,
     pub(super) origin: Origin,
     pub(super) strength: Strength,
-    pub(super) words: usize,
+    pub(super) word_count: usize,
     countries: &'static str,
     last_word_bytes: usize,
 }
 
 impl Alias {
     fn new(entry: &str, brand: Brand, origin: Origin, countries: &'static str) -> Self {
-        let words = spelling::words(entry);
+        let words = spelling::normalise_words(entry);
         let strength = match origin {
             _ if entry.starts_with('?') => Strength::Weak,
             Origin::Open
                 if words
                     .last()
-                    .is_some_and(|last| PLACES.contains(&last.as_str())) =>
+                    .is_some_and(|last| ADDRESS_WORDS.contains(&last.as_str())) =>
             {
                 Strength::Weak
             }
             Origin::Own if !entry.starts_with('~') => Strength::Strong,
             _ => Strength::Fair,
         };
-        let words = without_opening(&words);
+        let words = strip_name_prefix(&words);
         let last_word_bytes = words.last().map_or(0, String::len);
 
         Self {
@@ -88,7 +88,7 @@ impl Alias {
             brand,
             origin,
             strength,
-            words: words.len(),
+            word_count: words.len(),
             countries,
             last_word_bytes,
         }
@@ -106,7 +106,7 @@ impl Alias {
 
     /// Whether so many of its first bytes still tell the name: the cut must leave a good part of
     /// the last word.
-    pub(super) fn may_be_cut_to(&self, bytes: usize) -> bool {
+    pub(super) fn may_be_truncated_to(&self, bytes: usize) -> bool {
         let missing = self.key.len().saturating_sub(bytes);
         let leaves_enough =
             missing > 0 && missing * 3 <= bytes && missing + 3 <= self.last_word_bytes;
@@ -133,9 +133,9 @@ pub(super) struct Lists {
 }
 
 impl Lists {
-    pub(super) fn read() -> Self {
-        let (own, own_domains) = read(OWN, Origin::Own, &[]);
-        let (open, open_domains) = read(OPEN, Origin::Open, &own);
+    pub(super) fn parse() -> Self {
+        let (own, own_domains) = parse_list(OWN_LIST, Origin::Own, &[]);
+        let (open, open_domains) = parse_list(OPEN_LIST, Origin::Open, &own);
         let mut domains = HashMap::new();
         for (domain, brand) in open_domains {
             let known = domains.entry(domain).or_insert(Some(brand));
@@ -147,20 +147,20 @@ impl Lists {
                 .into_iter()
                 .map(|(domain, brand)| (domain, Some(brand))),
         );
-        domains.retain(|domain, _| !MAILBOXES.contains(domain));
+        domains.retain(|domain, _| !MAIL_PROVIDER_DOMAINS.contains(domain));
         Self { own, open, domains }
     }
 }
 
-pub(super) fn without_opening(words: &[String]) -> &[String] {
+pub(super) fn strip_name_prefix(words: &[String]) -> &[String] {
     match words {
-        [first, rest @ ..] if !rest.is_empty() && OPENINGS.contains(&first.as_str()) => rest,
+        [first, rest @ ..] if !rest.is_empty() && NAME_PREFIXES.contains(&first.as_str()) => rest,
         _ => words,
     }
 }
 
 /// Reads the names and the domains of a list. What `own` says about a name or a company wins.
-fn read(
+fn parse_list(
     list: &'static str,
     origin: Origin,
     own: &[Alias],
@@ -173,7 +173,7 @@ fn read(
             .take_while(|known| known.key == alias.key)
             .find(|known| known.shares_a_country(alias))
     };
-    for (title, line) in spelling::lines(list) {
+    for (title, line) in spelling::section_lines(list) {
         let (countries, category) = title.split_once(' ').unwrap_or_default();
         let name = line
             .split("; ")
@@ -182,7 +182,7 @@ fn read(
             .trim_start_matches(['?', '~', '=']);
         let mut brand = Brand {
             name,
-            category: category::named(category),
+            category: category::from_id(category),
         };
 
         for (position, part) in line.split("; ").enumerate() {

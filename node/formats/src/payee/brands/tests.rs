@@ -9,7 +9,9 @@ fn found(name: &str, country: Option<Country>) -> String {
 
 #[test]
 fn the_lists_are_well_formed() {
-    for (title, line) in spelling::lines(list::OWN).chain(spelling::lines(list::OPEN)) {
+    for (title, line) in
+        spelling::section_lines(list::OWN_LIST).chain(spelling::section_lines(list::OPEN_LIST))
+    {
         let (countries, category) = title.split_once(' ').unwrap();
         assert!(
             countries == "all"
@@ -52,7 +54,7 @@ fn each_name_of_our_own_list_finds_its_company_which_has_one_spelling() {
     let mut wrong = Vec::new();
     for alias in &LISTS.own {
         let is_found = |country: Country| {
-            let first = leading(&LISTS.own, std::slice::from_ref(&alias.key), Some(country));
+            let first = find_leading(&LISTS.own, std::slice::from_ref(&alias.key), Some(country));
             !alias.is_in(country) || first.is_some_and(|(first, _)| first.brand == alias.brand)
         };
         let spelling = *spellings
@@ -154,7 +156,7 @@ fn a_domain_names_its_company_unless_anybody_can_write_from_it() {
         "gmail.com",
         "fr",
     ];
-    let names = hosts.map(|host| by_domain(host).map(|brand| brand.name));
+    let names = hosts.map(|host| find_by_domain(host).map(|brand| brand.name));
     assert_eq!(
         names,
         [Some("Amazon"), Some("Kiabi"), None, None, None, None]

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, ShowAsk, Text, Url, to_texts};
 use allod_formats::time_text;
-use allod_messages::things::{purpose, selector_label};
+use allod_messages::fields::{purpose, selector_label};
 use allod_protocol::{
     model::{
-        limits::{AGENT_LOAN, AGENT_LOAN_MAX},
+        limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
         time::Timestamp,
     },
     step::command::AskState,
@@ -33,11 +33,12 @@ fn runs_at(detail: &AskDetailJson) -> &str {
 /// day.
 fn longer(detail: &AskDetailJson) -> Option<Timestamp> {
     let now = time_text::now();
-    if wished(detail) > AGENT_LOAN {
+    if wished(detail) > AGENT_GRANT_DURATION {
         return Some(now.after(wished(detail)));
     }
     let tonight = locale().end_of_day(&locale().day_ahead(0).to_string())?;
-    Some(tonight.min(now.after(AGENT_LOAN_MAX))).filter(|end| *end > now.after(AGENT_LOAN))
+    Some(tonight.min(now.after(AGENT_GRANT_DURATION_MAX)))
+        .filter(|end| *end > now.after(AGENT_GRANT_DURATION))
 }
 
 fn value(detail: &AskDetailJson, path: &str) -> Option<String> {
@@ -57,7 +58,7 @@ pub fn screen(
     let ask = &detail.ask;
     let id = &detail.ask.ask;
     let runs_at = runs_at(detail);
-    let span = wished(detail).min(AGENT_LOAN);
+    let span = wished(detail).min(AGENT_GRANT_DURATION);
     let (sent, mistake) = sent.unzip();
     let minutes = span.as_secs() / 60;
     let title = msg!(
@@ -108,11 +109,11 @@ pub fn screen(
                 }
             }
             (choice_group("agent-how-long", html! {
-                @let until = locale().clock(time_text::now().after(span));
+                @let until = locale().time_of_day(time_text::now().after(span));
                 @let hour = msg!("agent-hour", minutes, until);
                 (Choice::radio("span", "u1", "").checked(true).titled(hour, "agent-hour-then"))
                 @if let Some(end) = longer(detail) {
-                    @let how = if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" };
+                    @let how = if wished(detail) > AGENT_GRANT_DURATION { "agent-as-asked" } else { "agent-tonight" };
                     @let until = msg!(how, until = when(end));
                     (Choice::radio("span", "u2", "longer").titled(until, "agent-longer-then"))
                 }
@@ -163,7 +164,7 @@ fn once_more(
 pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let detail = context.call(ShowAsk::new(&id)).await?;
     if detail.ask.state != AskState::Open || detail.agent.is_none() {
-        return Ok(go(Url::new("/asks").part(&id)));
+        return Ok(go(Url::new("/asks").segment(&id)));
     }
 
     if sent.all("lend").is_empty() {

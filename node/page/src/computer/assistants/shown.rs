@@ -3,7 +3,7 @@
 use allod_api::{FieldJson, RUNS_HERE};
 use allod_client::ClientError;
 use allod_formats::time_text;
-use allod_messages::{assistants::text::handed, things};
+use allod_messages::{assistants::text::value_for_assistant, fields};
 use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
 use maud::{Markup, html};
 
@@ -20,9 +20,9 @@ pub fn path(name: &str, below: &str) -> String {
 /// A value as an assistant gets it. A computed answer is worded, since its bare number says little.
 pub fn value(field: &FieldJson) -> String {
     if field.source == SOURCE_COMPUTED {
-        things::value(&locale(), field)
+        fields::format_field(&locale(), field)
     } else {
-        handed(&field.value)
+        value_for_assistant(&field.value)
     }
 }
 
@@ -48,7 +48,7 @@ pub fn may_keep(runs_at: &str) -> Markup {
 
 /// Formats a time within the next 24 hours.
 pub fn when(at: Timestamp) -> String {
-    let clock = locale().clock(at);
+    let clock = locale().time_of_day(at);
     if locale().date(at) == locale().date(time_text::now()) {
         clock
     } else {
@@ -67,7 +67,7 @@ pub fn passphrase(label: impl Phrase, mistake: Option<Markup>) -> Markup {
 /// Returns the error that a form shows when the node refuses it.
 pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
     match error {
-        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => {
+        ClientError::Rejected(error) if error.id == "node-wrong-passphrase" => {
             Ok(say("agent-wrong"))
         }
         error => Ok(bdi(&context.refusal(error)?)),

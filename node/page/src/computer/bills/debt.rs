@@ -13,7 +13,7 @@ const LINES_SHOWN: usize = 150;
 
 fn path(document: &str) -> String {
     Url::new("/documents")
-        .part(id_of(document))
+        .segment(id_of(document))
         .as_str()
         .to_owned()
 }

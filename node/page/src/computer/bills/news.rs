@@ -3,12 +3,12 @@
 use allod_api::{BillState, DOCUMENT_NEW_DAYS, DocumentJson, ListDocuments, Subtype, Text};
 use allod_client::ClientError;
 use allod_finance::days_between;
-use allod_messages::{bills::Worded, insights::figures::number};
+use allod_messages::{bills::Worded, insights::figures::parse_number};
 use itertools::Itertools;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
-use crate::framework::{Item, Rank, Reader, news::in_turns, parts::*, time};
+use crate::framework::{Item, Rank, Reader, news::in_turns, parts::*, timestamp_of};
 
 /// A bill is pressing from a week before its due day, so that one visit a week misses none, until
 /// two weeks after. From then on it is only counted.
@@ -199,7 +199,7 @@ fn owed_field(bill: &Worded<'_>) -> &'static str {
 }
 
 fn owed(bill: &Worded<'_>) -> Decimal {
-    number(bill.value(owed_field(bill)).unwrap_or_default())
+    parse_number(bill.field_value(owed_field(bill)).unwrap_or_default())
 }
 
 /// Adds up each currency, and says so if a part of the total is a guess.
@@ -246,7 +246,7 @@ fn is_pressing(bill: &Worded<'_>) -> bool {
 
 fn is_new(bill: &Worded<'_>) -> bool {
     let age = |day| days_between(day, bill.locale.day_ahead(0));
-    let came = time(&bill.received).and_then(|at| bill.locale.local_date(at));
+    let came = timestamp_of(&bill.received).and_then(|at| bill.locale.local_date(at));
     let written = bill
         .date
         .as_ref()

@@ -6,7 +6,7 @@ use allod_api::{
     SwitchStage, TariffJson, Url, WishJson,
 };
 use allod_formats::{offer::facts, time_text::parse_duration};
-use allod_messages::{buying, things};
+use allod_messages::{buying, fields};
 use allod_protocol::model::{market::ComputedAnswer, value::Type};
 use itertools::{Itertools, chain};
 use maud::{Markup, Render, html};
@@ -26,7 +26,11 @@ pub fn card(
     offer: &ComparedJson,
     is_lowest: bool,
 ) -> Markup {
-    let known = wish.category.known().map(facts::of).unwrap_or_default();
+    let known = wish
+        .category
+        .known()
+        .map(facts::for_category)
+        .unwrap_or_default();
     let is_other = |name: &String| known.iter().all(|fact| fact.name != *name);
     let names = || shown.iter().flat_map(|offer| offer.facts.keys());
     let unstated = || soft("wishes-page-unstated");
@@ -102,7 +106,7 @@ pub fn price(offer: &ComparedJson, is_lowest: bool, switch: Option<&SwitchJson>)
         @if !offer.eligible { (late_line("wishes-page-not-eligible")) }
         @if offer.current {
             (bold_line(if has_switched { "wishes-offer-previous" } else { "wishes-offer-current" }))
-        } @else if let Some(saving) = buying::saving(&locale(), offer) {
+        } @else if let Some(saving) = buying::saving_message(&locale(), offer) {
             p { (saving) }
         }
         @if offer.omits_kwh { (late_line("wishes-offer-omits-kwh")) }
@@ -134,7 +138,7 @@ fn tariff(tariff: &TariffJson) -> Markup {
 }
 
 fn stated(offer: &ComparedJson, of: Type, value: &Value) -> Markup {
-    let written = things::read(&locale(), value);
+    let written = fields::format_untyped(&locale(), value);
     match (of, value, written.parse()) {
         (Type::Decimal, _, Ok(digits)) => locale().money(digits, &offer.tariff.currency).render(),
         (_, Value::String(text), _) => quoted(text),
@@ -164,9 +168,9 @@ pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
         one.max.map(|max| bound("wishes-needs-max", max)),
         one.is
             .as_ref()
-            .map(|is| bdi(&buying::answer(lang(), &one.answer, is).1)),
+            .map(|is| bdi(&buying::describe_answer(lang(), &one.answer, is).1)),
     );
-    let label = buying::answer(lang(), &one.answer, &Value::Null).0;
+    let label = buying::describe_answer(lang(), &one.answer, &Value::Null).0;
     html! { (bdi(&label)) (say("label-colon")) (all_of(wanted)) }
 }
 
@@ -176,7 +180,7 @@ fn criteria(offer: &ComparedJson) -> Markup {
             (soft(if offer.is_typed() { "wishes-page-unstated" } else { "wishes-page-no-criteria" }))
         }
         @for one in &offer.requires {
-            @let own = buying::answer(lang(), &one.answer, one.value.as_ref().unwrap_or(&Value::Null)).1;
+            @let own = buying::describe_answer(lang(), &one.answer, one.value.as_ref().unwrap_or(&Value::Null)).1;
             p {
                 (criterion(offer, one)) br;
                 @match one.because.as_deref() {
@@ -196,7 +200,7 @@ fn criteria(offer: &ComparedJson) -> Markup {
 }
 
 fn learns(offer: &ComparedJson) -> Markup {
-    let things = things::of_selectors(&locale(), &offer.asks);
+    let things = fields::groups_of_selectors(&locale(), &offer.asks);
     let seconds = parse_duration(&offer.keeps).unwrap_or_default().as_secs();
     let units = [(365 * 86_400, "years"), (86_400, "days")];
     let (each, unit) = units
@@ -214,7 +218,7 @@ fn learns(offer: &ComparedJson) -> Markup {
             (say("wishes-page-learns-nothing"))
         } @else {
             p { (marked(all_names(things.iter().map(|thing| &thing.label)))) }
-            p { (keeps) ", " (things::purpose(&locale(), &offer.purpose)) }
+            p { (keeps) ", " (fields::purpose(&locale(), &offer.purpose)) }
         }
     }
 }
@@ -240,7 +244,9 @@ pub fn origin(offer: &ComparedJson) -> Markup {
 fn actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Markup {
     let home = || path(&wish.intent);
     let named = |text| with_unseen(text, bdi(&title(offer)));
-    let choose = home().word("choose").with("offer", &offer.offer);
+    let choose = home()
+        .literal_segment("choose")
+        .with_param("offer", &offer.offer);
     html! {
         @if wish.has_chosen(offer) {
             (succeeded("wishes-page-your-choice"))
@@ -248,9 +254,12 @@ fn actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Mark
         } @else if offer.is_typed() {
             @if offer.eligible && !offer.current { (second_button_to(choose, named("wishes-page-choose"))) }
             @if fits_the_form(offer) {
-                (link_to(home().word("tariff").with("offer", &offer.offer), named("wishes-page-change")))
+                (link_to(
+                    home().literal_segment("tariff").with_param("offer", &offer.offer),
+                    named("wishes-page-change")
+                ))
             }
-            form method="post" action=(context.to(home().word("remove"))) {
+            form method="post" action=(context.to(home().literal_segment("remove"))) {
                 button.plain name="offer" value=(offer.offer) { (named("wishes-page-remove")) }
             }
         } @else {
@@ -258,10 +267,12 @@ fn actions(context: &PageContext, wish: &WishJson, offer: &ComparedJson) -> Mark
             } @else if !offer.is_against_terms() {
                 (second_button_to(choose, named("wishes-page-choose")))
             } @else if let Some(theirs) = offer.terms.first() {
-                (second_button_to(choose.with("terms", theirs), named("wishes-page-see-terms")))
+                (second_button_to(choose.with_param("terms", theirs), named("wishes-page-see-terms")))
             }
             @if offer.via == OfferSource::Market {
-                @let block = Url::new("/buy/sources/block").with("domain", seller(offer)).with("then", home().as_str());
+                @let block = Url::new("/buy/sources/block")
+                    .with_param("domain", seller(offer))
+                    .with_param("then", home().as_str());
                 a.small href=(block.as_str()) { (named("wishes-page-block")) }
             }
         }

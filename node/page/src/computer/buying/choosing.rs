@@ -5,8 +5,9 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{
-    answers, buying, terms,
-    things::{Thing, of_fields, purpose, selector_label},
+    answers, buying,
+    fields::{FieldGroup, groups_of_fields, purpose, selector_label},
+    terms,
 };
 use allod_protocol::model::market::ComputedAnswer;
 use maud::{Markup, html};
@@ -18,8 +19,8 @@ use super::{
 use crate::{
     computer::answers::not_computed,
     framework::{
-        Field, FormData, PageContext, PageError, PageResult, Tab, bdi, go, lent_row, marked,
-        mention_own, parts::*, texts,
+        Field, FormData, PageContext, PageError, PageResult, Tab, as_strs, bdi, go, lent_row,
+        marked, mention_own, parts::*,
     },
     rights::new::hidden,
     terms::numbered,
@@ -37,7 +38,7 @@ fn request(id: &str, sent: &FormData) -> ChoiceRequest {
 /// Leads back to the wish with the reason, in which things and terms have their names in place of
 /// their codes.
 fn refused(context: &PageContext, id: &str, mut error: ClientError) -> PageError {
-    if let ClientError::Answered(error) = &mut error {
+    if let ClientError::Rejected(error) = &mut error {
         let is_about_terms = error.id == "trade-offer-against-terms";
         for (fact, value) in &mut error.facts {
             let name = match (fact.as_str(), value.as_str()) {
@@ -67,9 +68,9 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
     let offer = &preview.offer;
     let from = seller(&preview.offer);
     let here = path(&id)
-        .word("choose")
-        .with("offer", wanted.one("offer"))
-        .with_some("terms", wanted.some("terms"));
+        .literal_segment("choose")
+        .with_param("offer", wanted.one("offer"))
+        .with_optional_param("terms", wanted.some("terms"));
     let title = msg!("wishes-page-choose-title", peer = from);
 
     context.question(Tab::Buy, &title).show(html! {
@@ -108,7 +109,7 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
             @if !offer.asks.is_empty() && !offer.is_typed() { p { (say_about("wishes-page-may-remember", from)) } }
             (paragraph("wishes-page-choice-closes"))
         }
-        form.part #choose method="post" action=(context.to(path(&id).word("choose"))) {
+        form.part #choose method="post" action=(context.to(path(&id).literal_segment("choose"))) {
             (hidden(&wanted, &["offer", "terms"]))
             (hidden_field("digest", &preview.digest))
             @if !preview.delicate.is_empty() {
@@ -136,9 +137,9 @@ fn what_for(preview: &ChoicePreviewJson) -> Markup {
 /// The values that would be lent.
 fn lent(preview: &ChoicePreviewJson) -> Markup {
     let from = seller(&preview.offer);
-    let (delicate, usual): (Vec<_>, Vec<_>) = of_fields(&locale(), &preview.values)
+    let (delicate, usual): (Vec<_>, Vec<_>) = groups_of_fields(&locale(), &preview.values)
         .into_iter()
-        .partition(Thing::is_delicate);
+        .partition(FieldGroup::is_sensitive);
     html! {
         section.part {
             h2 { (msg!("wishes-page-goes", peer = from, day = preview.until)) }
@@ -148,7 +149,7 @@ fn lent(preview: &ChoicePreviewJson) -> Markup {
                 div.asked { @for (place, thing) in delicate.iter().enumerate() { (to_tick(place, thing)) } }
             }
             p {
-                @for id in buying::later_changes(&preview.values) { (msg!(id, from)) " " }
+                @for id in buying::later_changes_ids(&preview.values) { (msg!(id, from)) " " }
                 (say_about("wishes-page-take-back", from))
             }
         }
@@ -157,7 +158,7 @@ fn lent(preview: &ChoicePreviewJson) -> Markup {
 
 /// A delicate value, which is marked only once the user ticks it. Its box belongs to the form at
 /// the end of the screen.
-fn to_tick(place: usize, thing: &Thing) -> Markup {
+fn to_tick(place: usize, thing: &FieldGroup) -> Markup {
     let id = format!("only{place}");
     let paths = &thing.selectors;
     let is_income = *paths == [ComputedAnswer::IncomeMonthly.as_str()];
@@ -211,7 +212,7 @@ fn learned(preview: &ChoicePreviewJson) -> Markup {
 
 /// The form for what is asked for and has no value yet. Saving it lends nothing.
 fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Markup {
-    let all = texts(&preview.missing);
+    let all = as_strs(&preview.missing);
     let (computed, typed): (Vec<&str>, Vec<&str>) = all
         .iter()
         .partition(|path| ComputedAnswer::parse(path).is_some());
@@ -225,7 +226,7 @@ fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Ma
             }
             (not_computed(&computed))
             @if !typed.is_empty() {
-                (context.part_form(Url::new("/set/again").with("then", here.as_str()), html! {
+                (context.part_form(Url::new("/set/again").with_param("then", here.as_str()), html! {
                     (paragraph("wishes-page-missing-how"))
                     @for path in typed { (Field::text(path, bdi(&selector_label(&locale(), path)), "")) }
                     (submit("page-save"))

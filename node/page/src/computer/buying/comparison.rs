@@ -9,7 +9,7 @@ use allod_api::{
 };
 use allod_messages::{
     buying,
-    insights::figures::{day, measure, month},
+    insights::figures::{format_month, format_quantity, parse_day},
 };
 use itertools::Itertools;
 use maud::{Markup, html};
@@ -66,7 +66,7 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
     };
     let companies = sources::for_a_wish(&context, wish).await?;
     let switch = switching::section(&context, &comparison).await?;
-    let estimates = buying::estimates(shown);
+    let estimates = buying::estimate_reasons(shown);
     let is_unchecked = wish.is_open()
         && shown
             .iter()
@@ -99,7 +99,7 @@ pub async fn show(context: PageContext, id: String, wrong_kwh: Option<&str>) -> 
         (footnotes(&comparison, &last_asked))
         (months::section(&context, &comparison, shown).unwrap_or_default())
         @if wish.is_open() { (ways(&comparison, companies)) }
-        @if wish.is_open() || wish.is_waiting() { (link_line(path(&id).word("close"), "wishes-page-close")) }
+        @if wish.is_open() || wish.is_waiting() { (link_line(path(&id).literal_segment("close"), "wishes-page-close")) }
     })
 }
 
@@ -186,7 +186,7 @@ fn next_steps(context: &PageContext, wish: &WishJson) -> Markup {
                 }
             }
             @if wish.is_waiting() {
-                form.actions data-wait method="post" action=(context.to(home().word("cancel"))) {
+                form.actions data-wait method="post" action=(context.to(home().literal_segment("cancel"))) {
                     (link_to(home(), "page-look-again"))
                     (second_button("wishes-page-cancel"))
                 }
@@ -211,12 +211,12 @@ fn footnotes(
             .filter(|one| one.peer.is_none())
             .map(|one| &one.market),
     );
-    let first = |written: &str| month(&locale(), day(&format!("{written}-01")));
+    let first = |written: &str| format_month(&locale(), parse_day(&format!("{written}-01")));
     html! {
         @if usage.is_some() || !markets.is_empty() {
             div.tight.soft {
                 @if let Some(usage) = usage {
-                    @let kwh = measure(&locale(), usage.kwh.0, "kWh");
+                    @let kwh = format_quantity(&locale(), usage.kwh.0, "kWh");
                     @let days = usage.days;
                     p { (msg!("wishes-page-usage", kwh, days, from = first(&usage.from), to = first(&usage.to))) }
                 }
@@ -236,13 +236,13 @@ fn ways(ComparisonJson { items, wish, .. }: &ComparisonJson, companies: Markup) 
             (subheading("wishes-page-ways"))
             ul.ledger {
                 @if items.iter().all(|offer| !offer.current) {
-                    (way(home().word("tariff").with("current", "yes"), "wishes-page-way-current"))
+                    (way(home().literal_segment("tariff").with_param("current", "yes"), "wishes-page-way-current"))
                 }
-                (way(home().word("tariff"), "wishes-page-way-type"))
-                (way(home().word("tell"), "wishes-page-way-ask"))
+                (way(home().literal_segment("tariff"), "wishes-page-way-type"))
+                (way(home().literal_segment("tell"), "wishes-page-way-ask"))
                 (companies)
                 @if wish.markets.is_empty() && wish.waits_for.is_empty() {
-                    (way(home().word("tell").with("public", "yes"), "wishes-page-way-publish"))
+                    (way(home().literal_segment("tell").with_param("public", "yes"), "wishes-page-way-publish"))
                 }
             }
         }

@@ -1,7 +1,7 @@
 //! The chart of what two offers would have cost the user, month by month.
 
 use allod_api::{ComparedJson, ComparisonJson, MonthCostJson};
-use allod_messages::insights::figures::{day, month};
+use allod_messages::insights::figures::{format_month, parse_day};
 use itertools::{Itertools, chain};
 use maud::{Markup, html};
 
@@ -42,8 +42,8 @@ pub fn section(
             partial,
             ..
         } = &base.months[place];
-        let first = day(&format!("{written}-01"));
-        let long = month(&locale(), first);
+        let first = parse_day(&format!("{written}-01"));
+        let long = format_month(&locale(), first);
         Column {
             short: short_month(first),
             long: if *partial {
@@ -78,10 +78,11 @@ pub fn section(
     };
 
     let link = |offer: &ComparedJson| {
-        let url = path(&comparison.wish.intent).with("chart", &offer.offer);
+        let url = path(&comparison.wish.intent).with_param("chart", &offer.offer);
         format!(
             "{}#months",
-            url.with_some("skip", context.query.some("skip")).as_str()
+            url.with_optional_param("skip", context.query.some("skip"))
+                .as_str()
         )
     };
     Some(html! {

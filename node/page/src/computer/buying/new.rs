@@ -92,7 +92,7 @@ async fn screen(
 
 /// Reads an area's code, or a country's name.
 fn typed_area(text: &str) -> Option<Area> {
-    Area::parse(country::code(text).unwrap_or(text))
+    Area::parse(country::find_code(text).unwrap_or(text))
 }
 
 fn request(sent: &FormData) -> Result<AddWish, Mistake> {
@@ -149,8 +149,11 @@ fn added(context: &PageContext, wish: Url, sent: &FormData) -> Response {
         None
     };
     let next = wish
-        .word("tariff")
-        .with("current", "yes")
-        .with("from", from);
-    context.done(next.with_some("currency", currency), "wishes-page-kept")
+        .literal_segment("tariff")
+        .with_param("current", "yes")
+        .with_param("from", from);
+    context.done(
+        next.with_optional_param("currency", currency),
+        "wishes-page-kept",
+    )
 }

@@ -46,7 +46,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             count = unseen.iter().map(card_id).unique().count(),
             text
         );
-        let line = locale().about_all("wishes-page-news-from", &sellers);
+        let line = locale().say_about_peers("wishes-page-news-from", &sellers);
         let item = |rank| {
             Item::new(rank, title, &link, line)
                 .end(locale().until(wish.until.known()))
@@ -86,7 +86,7 @@ fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
     let (title, line, next, button) = match switch.stage.known()? {
         SwitchStage::Chosen => {
             let line = html! {
-                (say_about(buying::next_step(choice), peer)) @if old.is_some() { " " (say("wishes-switch-wait")) }
+                (say_about(buying::next_step_id(choice), peer)) @if old.is_some() { " " (say("wishes-switch-wait")) }
             };
             (
                 say_about("wishes-switch-confirm", peer),
@@ -111,7 +111,7 @@ fn next_step(reader: &Reader, wish: &WishJson) -> Option<Item> {
     };
 
     let finish = html! {
-        form method="post" action=(reader.to(path(&wish.intent).word("switch"))) {
+        form method="post" action=(reader.to(path(&wish.intent).literal_segment("switch"))) {
             button.plain name="stage" value=(next.as_str()) { (say(button)) }
         }
     };

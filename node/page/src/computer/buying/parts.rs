@@ -13,13 +13,14 @@ use maud::{Markup, html};
 use crate::{
     computer::offer_form::{Mistake, select},
     framework::{
-        Field, FormData, PageContext, PageError, about_peers, indexed, late, parts::*, texts,
+        Field, FormData, PageContext, PageError, about_peers, as_strs, indexed, parts::*,
+        warning_span,
     },
 };
 
 /// The screen of a wish.
 pub fn path(id: &str) -> Url {
-    Url::new("/buy").part(id)
+    Url::new("/buy").segment(id)
 }
 
 /// The offers that are here already. It contacts no market.
@@ -56,7 +57,7 @@ pub fn standing(wish: &WishJson) -> Markup {
             @if wish.chosen().is_none() { (say("wishes-closed")) " " }
             @if !wish.markets.is_empty() && !wish.is_waiting() { (msg!("wishes-closing", markets)) }
         } @else {
-            @if !wish.sent_to.is_empty() { (about_peers("wishes-page-asked", &texts(&wish.sent_to))) " " }
+            @if !wish.sent_to.is_empty() { (about_peers("wishes-page-asked", &as_strs(&wish.sent_to))) " " }
             @if !wish.markets.is_empty() {
                 (msg!("wishes-page-public", markets))
             } @else if !wish.waits_for.is_empty() {
@@ -154,7 +155,7 @@ impl<'f> Form<'f> {
             };
         };
 
-        context.said = Some(late(said));
+        context.said = Some(warning_span(said));
         Self {
             typed,
             wrong: control,

@@ -65,7 +65,7 @@ async fn first_step(
                 (action_to("/settings/markets", "wishes-page-market-add"))
             }
         } @else {
-            (context.form(path(id).word("tell"), html! {
+            (context.form(path(id).literal_segment("tell"), html! {
                 (passed_on(typed, &["public"]))
                 @if !is_public { (whom(&form, &companies)) }
                 (what(&form, &answers))
@@ -113,7 +113,9 @@ fn what(form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Markup {
                 p { (msg!("wishes-page-tell-how", count = WISH_ANSWERS_MAX)) }
                 div.asked {
                     @for (place, ComputedAnswerJson { path, value, .. }) in answers.iter().enumerate() {
-                        @let (label, value) = buying::answer(lang(), path, value.as_ref().unwrap_or(&Value::Null));
+                        @let (label, value) = buying::describe_answer(
+                            lang(), path, value.as_ref().unwrap_or(&Value::Null)
+                        );
                         @let is_ticked = form.typed.all("tell").contains(&path.as_str());
                         (Choice::checkbox("tell", &format!("tell{place}"), path).checked(is_ticked)
                             .thing(label, marked(value), "page-ask-stays"))
@@ -145,7 +147,7 @@ pub async fn step(context: PageContext, id: String, sent: FormData) -> PageResul
                 && let Ok(None) = context.try_call_or_none(ShowCompany::new(name)).await
             {
                 context
-                    .call_or_back(AddCompany::new(name), path(&id).word("tell"))
+                    .call_or_back(AddCompany::new(name), path(&id).literal_segment("tell"))
                     .await?;
             }
             match send(&context, &id, &sent, who).await {
@@ -235,7 +237,7 @@ async fn second_step(
         } @else {
             (leaving(preview))
         }
-        (context.actions_form(path(id).word("tell"), html! {
+        (context.actions_form(path(id).literal_segment("tell"), html! {
             (passed_on(sent, &PASSED_ON))
             (hidden_field("digest", &preview.digest))
             @match preview.via.known() {
@@ -270,7 +272,7 @@ fn leaving(preview: &WishPreviewJson) -> Markup {
                 (row("wishes-letter-area", &preview.area))
                 (row("wishes-last-day", &date(&preview.last_day)))
                 @for (path, value) in &preview.tells {
-                    @let (label, value) = buying::answer(lang(), path, value);
+                    @let (label, value) = buying::describe_answer(lang(), path, value);
                     (lent_row(&label, &value))
                 }
                 @if let Some(says) = &preview.says { (row("wishes-sentence", says)) }

@@ -132,7 +132,7 @@ pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup
             .any(|one| one.peer == peer && one.categories.contains(&wish.category.to_string()))
     };
     peers.retain(|one| {
-        one.kind.is(NodeKind::Vendor) && one.state == PeerState::Paired && !is_followed(&one.peer)
+        one.kind.is(NodeKind::Company) && one.state == PeerState::Paired && !is_followed(&one.peer)
     });
 
     Ok(html! {

@@ -2,7 +2,7 @@
 
 use allod_api::{
     ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, ShowInsights,
-    SwitchStage, Text, WishJson, Word, addressee,
+    SwitchStage, Text, WishJson, Word, addressee_id,
 };
 use allod_formats::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
@@ -36,7 +36,8 @@ pub async fn section(
     let old = switch.replaces.as_ref();
     let peer = chosen_seller(choice);
     let is_cancelled = old.is_some_and(|old| old.cancellation.is_some());
-    let buttons = |content| context.actions_form(path(&wish.intent).word("switch"), content);
+    let buttons =
+        |content| context.actions_form(path(&wish.intent).literal_segment("switch"), content);
     let button = |to: SwitchStage, id: &str| value_button("stage", to.as_str(), say(id));
     let undo = html! { button.plain name="stage" value=(SwitchStage::Chosen.as_str()) { (say("wishes-switch-undo")) } };
     let which = html! { (old_contract(old)) (correction(context, comparison, &contracts, old)) };
@@ -61,7 +62,7 @@ pub async fn section(
                                     (buttons(undo))
                                 } @else {
                                     (bold_line(say_about("wishes-switch-confirm", peer)))
-                                    (paragraph(say_about(buying::next_step(choice), peer)))
+                                    (paragraph(say_about(buying::next_step_id(choice), peer)))
                                     (buttons(html! {
                                         (button(SwitchStage::Confirmed, "wishes-switch-is-confirmed"))
                                         (button(SwitchStage::Dropped, "wishes-switch-drop"))
@@ -110,11 +111,11 @@ pub fn how_it_ends(wish: &WishJson, choice: &ChoiceJson, old: &OldContractJson) 
 fn cancel(old: &OldContractJson, is_confirmed: bool) -> Markup {
     // A peer may have taken the payee's name, so the payee is named by its id.
     let who = if old.record.is_some() {
-        addressee("", &old.company)
+        addressee_id("", &old.company)
     } else {
         old.company.clone()
     };
-    let letter = request_path(&who, "cancel").with_some("price", old.price.as_deref());
+    let letter = request_path(&who, "cancel").with_optional_param("price", old.price.as_deref());
     let text = "wishes-switch-cancel";
     if is_confirmed {
         second_button_to(letter, text)
@@ -176,7 +177,7 @@ fn correction(
     ));
 
     let form = context.opened_form(
-        path(&wish.intent).word("switch"),
+        path(&wish.intent).literal_segment("switch"),
         html! {
             (select(&FormData::of(&[("replaces", now)]), "replaces", say("wishes-switch-which"), &options, false))
             (second_submit("page-save"))

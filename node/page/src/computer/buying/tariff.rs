@@ -36,7 +36,7 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
     let comparison = offers_here(&context, &id).await?;
     let system = TimeZone::system();
     let zone = system.iana_name().unwrap_or_default();
-    let figure = |number| buying::figure(lang(), number);
+    let figure = |number| buying::format_number(lang(), number);
     let shown = |number: OfferNumber| {
         if number.is_zero() {
             String::new()
@@ -122,7 +122,7 @@ async fn screen(
     context.question(Tab::Buy, title).show(html! {
         (back(&home, bdi(&wish.text)))
         (heading(title, "wishes-page-type-lead"))
-        (context.form(path(id).word("tariff"), html! {
+        (context.form(path(id).literal_segment("tariff"), html! {
             (passed_on(typed, &["offer"]))
             div.part {
                 (form.text("from", "wishes-page-from"))
@@ -169,7 +169,7 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
         (None, None) => Ok(Vec::new()),
         (None, Some(_)) => Err(Mistake::at("off_peak", "wishes-page-kwh-wrong")),
         _ if kwh.is_none() => Err(Mistake::at("kwh", "wishes-page-kwh-wrong")),
-        _ if time_text::zone(sent.one("zone")).is_none() => {
+        _ if time_text::find_zone(sent.one("zone")).is_none() => {
             Err(Mistake::at("zone", "wishes-page-zone-wrong"))
         }
         (_, hours) => Rate::off_peak(hours, off_peak)
@@ -259,7 +259,7 @@ pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool)
                     span { (msg!("wishes-page-meter-known", hours)) }
                 }
             }
-            (context.opened_form(path(id).word("hours"), html! {
+            (context.opened_form(path(id).literal_segment("hours"), html! {
                 (Field::text("hours", hinted("wishes-page-meter-hours", "wishes-page-meter-hours-hint"), hours))
                 (second_submit("page-save"))
             }))

@@ -1,7 +1,7 @@
 //! The form for the yearly kWh, which stand in for meter readings.
 
 use allod_api::{ComparisonJson, READING_DAYS_ENOUGH, YEARLY_KWH_RANGE};
-use allod_messages::insights::figures::measure;
+use allod_messages::insights::figures::format_quantity;
 use maud::{Markup, html};
 
 use super::parts::path;
@@ -33,12 +33,12 @@ pub fn form(context: &PageContext, comparison: &ComparisonJson, wrong: Option<&s
     html! {
         details open[typed_kwh.is_none() || wrong.is_some()] {
             summary {
-                @match typed_kwh.map(|kwh| measure(&locale(), kwh.into(), "kWh")) {
+                @match typed_kwh.map(|kwh| format_quantity(&locale(), kwh.into(), "kWh")) {
                     Some(kwh) => span { (msg!("wishes-page-yearly-known", kwh)) },
                     None => (say("wishes-page-yearly-needed")),
                 }
             }
-            (context.opened_form(path(&wish.intent).word("usage"), html! {
+            (context.opened_form(path(&wish.intent).literal_segment("usage"), html! {
                 (field.checked(wrong.is_some()))
                 (submit_or("page-save", "/import", "wishes-page-yearly-import"))
             }))

@@ -44,7 +44,7 @@ pub async fn which<P: AsRef<str>>(
     path: impl Fn(&str) -> P,
 ) -> PageResult {
     let several = match error {
-        ClientError::Answered(error) if error.id == "node-several-companies" => error,
+        ClientError::Rejected(error) if error.id == "node-several-companies" => error,
         other => return Err(context.trouble(other)),
     };
     let title = say_text(msg!("page-which-title", name = several.fact("name")));
@@ -122,8 +122,8 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
     let here = company_path(&who.id);
     let guesses = guesses(who);
     let search = Url::new("/companies/search")
-        .with("q", &who.company)
-        .with("name", &who.handle);
+        .with_param("q", &who.company)
+        .with_param("name", &who.handle);
     let for_contracts = [
         ("companies-contract-email", &who.contract_email),
         ("companies-contract-address", &who.contract_address),
@@ -161,7 +161,7 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
             }
             p.actions {
                 @let action = if who.guessed { "page-register-confirm" } else { "page-register-say-where" };
-                (link_to(Url::new("/companies/add").with("name", &who.handle), action))
+                (link_to(Url::new("/companies/add").with_param("name", &who.handle), action))
                 (link_to(search, "page-directory-search"))
             }
         }

@@ -7,7 +7,7 @@ use allod_api::{
     ListCorrections, RenameCompany, Request, SetPaymentCategory, ShowPayee, ShowPaymentCategory,
     Text, UndoCorrection,
 };
-use allod_messages::{Message, corrections::sentence};
+use allod_messages::{Message, corrections::correction_message};
 use axum::response::Response;
 use maud::{Markup, html};
 
@@ -76,7 +76,7 @@ pub(super) fn done_for(context: &PageContext, path: &str, id: &str, one: &Compan
 fn correction_list(context: &PageContext, all: &[CorrectionJson], then: &str) -> Markup {
     ledger(context.paged(all), |one| {
         html! {
-            @let said = sentence(&locale(), one);
+            @let said = correction_message(&locale(), one);
             div.row { p { (said) } p.end.until { (locale().day(&one.at)) } }
             (undo_button(context, slice::from_ref(one), then, with_unseen("corrections-undo", said)))
         }
@@ -222,7 +222,12 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
         let made = context
             .call_or_back(SetPaymentCategory::new(id, category), &then)
             .await?;
-        return Ok(done(&context, &then, sentence(&locale(), &made), &[made]));
+        return Ok(done(
+            &context,
+            &then,
+            correction_message(&locale(), &made),
+            &[made],
+        ));
     }
 
     let payee = sent.one("payee");
@@ -247,7 +252,7 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
         Some(made) => done(
             &context,
             &then,
-            sentence(&locale(), made),
+            correction_message(&locale(), made),
             slice::from_ref(made),
         ),
         None => context.done(&then, "page-saved"),

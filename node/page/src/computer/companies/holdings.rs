@@ -1,13 +1,16 @@
 //! Shows which of the user's details a company holds, with each value and the evidence for it.
 
 use allod_api::{
-    CompanyJson, FieldJson, HoldJson, KnownBy, ReadFields, ReadHistory, things::answers,
+    CompanyJson, FieldJson, HoldJson, KnownBy, ReadFields, ReadHistory,
+    data_categories::matches_query,
 };
-use allod_messages::things::{ME, in_order, of_fields};
+use allod_messages::fields::{ME, groups_of_fields, in_schema_order};
 use maud::{Markup, Render, html};
 
 use super::{in_sentence, label, told::Told};
-use crate::framework::{Field, PageContext, PageError, bdi, company_path, marked, parts::*, time};
+use crate::framework::{
+    Field, PageContext, PageError, bdi, company_path, marked, parts::*, timestamp_of,
+};
 
 /// The user's value when the company got it, and whether it has changed since.
 async fn value_then(
@@ -23,11 +26,14 @@ async fn value_then(
         return Ok((mail.to.clone(), false));
     }
 
-    let since = time(&hold.since);
+    let since = timestamp_of(&hold.since);
     let mut then = Vec::new();
     let mut is_former = false;
-    for field in mine.iter().filter(|field| answers(&hold.what, &field.path)) {
-        if field.version < 2 || time(&field.at) <= since {
+    for field in mine
+        .iter()
+        .filter(|field| matches_query(&hold.what, &field.path))
+    {
+        if field.version < 2 || timestamp_of(&field.at) <= since {
             then.push(field.clone());
             continue;
         }
@@ -40,13 +46,13 @@ async fn value_then(
         // The company may be older than anything that the user typed into Allod.
         let version = versions
             .iter()
-            .rfind(|version| time(&version.at) <= since)
+            .rfind(|version| timestamp_of(&version.at) <= since)
             .or(versions.first());
         is_former |= version.is_some_and(|version| version.value != field.value);
         then.extend(version.cloned());
     }
 
-    let thing = of_fields(&locale(), &then).into_iter().next();
+    let thing = groups_of_fields(&locale(), &then).into_iter().next();
     Ok((
         thing.map(|thing| thing.value).unwrap_or_default(),
         is_former,
@@ -60,7 +66,7 @@ pub(super) async fn holdings(
     told: &Told,
 ) -> Result<Markup, PageError> {
     // Without own details there are no values to show.
-    let mine = in_order(&context.items_if_any(ReadFields::new([ME])).await?);
+    let mine = in_schema_order(&context.items_if_any(ReadFields::new([ME])).await?);
     let action = format!("{}/note", company_path(&one.who.handle));
     Ok(html! {
         @if !one.holds.is_empty() {

@@ -3,7 +3,7 @@
 
 use allod_api::{CompanyJson, ListUnsubscribed, Unsubscribe, UnsubscribeState, UnsubscribedJson};
 use allod_client::ClientError;
-use allod_messages::{Message, imports::offered_by};
+use allod_messages::{Message, imports::unsubscribe_site};
 use itertools::Itertools;
 use maud::{Markup, html};
 
@@ -37,7 +37,7 @@ fn since(left: &UnsubscribedJson) -> Message {
 
 /// Renders nothing for a company that sent no newsletter.
 pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
-    let mut lists: Vec<_> = one.mail.iter().filter_map(offered_by).collect();
+    let mut lists: Vec<_> = one.mail.iter().filter_map(unsubscribe_site).collect();
     if lists.is_empty() && one.mail.iter().all(|sender| sender.ads == 0) {
         return Ok(Markup::default());
     }

@@ -47,7 +47,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
         };
 
         lines.push(
-            html! { (name_link(Url::new("/buy").part(&wish.intent), &wish.text)) p { (said) } },
+            html! { (name_link(Url::new("/buy").segment(&wish.intent), &wish.text)) p { (said) } },
         );
     }
 

@@ -123,7 +123,7 @@ fn title(one: &CompanyJson) -> Markup {
 
 /// Renders links to the usual letters, apart from those that still wait for an answer.
 fn write(one: &CompanyJson, requests: &[RequestJson]) -> Markup {
-    let new = Url::new("/requests/new").with("who", &one.who.handle);
+    let new = Url::new("/requests/new").with_param("who", &one.who.handle);
     let is_new = |right: &&str| {
         requests
             .iter()
@@ -135,7 +135,7 @@ fn write(one: &CompanyJson, requests: &[RequestJson]) -> Markup {
             ul.ledger.short {
                 @for right in ["access", "rectify", "erase"].into_iter().filter(is_new) {
                     li {
-                        (link_to(new.clone().with("right", right), say(format!("page-register-{right}"))))
+                        (link_to(new.clone().with_param("right", right), say(format!("page-register-{right}"))))
                         (soft(say(format!("page-register-{right}-how"))))
                     }
                 }

@@ -2,8 +2,8 @@
 
 use allod_api::{CompanyJson, ContractJson, ListPayments, ListSums, SumJson, SumPeriod, Url};
 use allod_messages::insights::{
-    figures::{Series, day, number},
-    period::{Period, opens},
+    figures::{Series, parse_day, parse_number},
+    period::{Period, payments_link},
 };
 use maud::{Markup, Render, html};
 
@@ -44,16 +44,16 @@ pub async fn section(
     }
 
     let amount = all_of(paid.totals.iter().map(|total| {
-        opens(
+        payments_link(
             &Period::default()
-                .payments(&total.currency)
-                .with("company", id),
+                .payments_url(&total.currency)
+                .with_param("company", id),
             money(&total.amount, &total.currency),
         )
     }));
     let all: u64 = paid.totals.iter().map(|total| total.count).sum();
     let regular: u64 = contracts.iter().map(|contract| contract.count).sum();
-    let payments = Url::new("/payments").with("company", id);
+    let payments = Url::new("/payments").with_param("company", id);
     let first_year = if all > 0 {
         sums.iter().map(year).min()
     } else {
@@ -70,26 +70,26 @@ pub async fn section(
             }
         }
         @if !income.items.is_empty() {
-            (link_line(payments.with("category", "income"), msg!("payments-see-income", name)))
+            (link_line(payments.with_param("category", "income"), msg!("payments-see-income", name)))
         }
     })
 }
 
 fn year(sum: &SumJson) -> String {
-    day(&sum.from).year().to_string()
+    parse_day(&sum.from).year().to_string()
 }
 
 /// The table counts the payments, since a year that has only begun looks cheap.
 fn by_year(series: &Series<'_>) -> Markup {
     let rows = series.sums.iter().map(|sum| {
-        let link = Period::of(sum)
-            .payments(series.unit)
-            .with("payee", series.group);
+        let link = Period::from_sum(sum)
+            .payments_url(series.unit)
+            .with_param("payee", series.group);
         (
             year(sum).render(),
             vec![
                 sum.count.render(),
-                opens(&link, locale().money(number(&sum.value), series.unit)),
+                payments_link(&link, locale().money(parse_number(&sum.value), series.unit)),
             ],
         )
     });

@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use allod_api::{
     CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url,
 };
-use allod_formats::import::mail::key;
-use allod_messages::corrections::consequences;
+use allod_formats::import::mail::name_key;
+use allod_messages::corrections::merge_consequences;
 use maud::{Markup, html};
 
 use super::{
@@ -29,9 +29,9 @@ fn screen_of(one: &CompanyJson) -> String {
 
 fn with(id: &str, into: &str) -> Url {
     Url::new("/companies")
-        .part(id)
-        .word("same")
-        .with("into", into)
+        .segment(id)
+        .literal_segment("same")
+        .with_param("into", into)
 }
 
 /// Renders a note for the top of a company's page if another entry has the same name.
@@ -73,7 +73,9 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     let id = &one.who.id;
     let words = wanted.one("q");
     let mut others = context.items(ListCompanies::new()).await?;
-    others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
+    others.retain(|other| {
+        other.who.id != *id && name_key(&other.who.company).contains(&name_key(words))
+    });
 
     // A payee that was only paid by transfer is not listed, but can be found by its full name.
     if !words.is_empty() {
@@ -87,9 +89,9 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
         others.extend(named);
     }
 
-    let own = key(&one.who.company);
+    let own = name_key(&one.who.company);
     let shared = |name: &str| {
-        key(name)
+        name_key(name)
             .chars()
             .zip(own.chars())
             .take_while(|(one, other)| one == other)
@@ -141,7 +143,9 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
         }
         section.part {
             (subheading("page-same-follows"))
-            @for message in consequences(&merged.who) { p { (locale().terminal(message).unwrap_or_default()) } }
+            @for message in merge_consequences(&merged.who) {
+                p { (locale().terminal_line(message).unwrap_or_default()) }
+            }
             (paragraph("page-same-undo"))
         }
         (context.confirm(same_path(id), &[("into", &other.who.id)], "page-same-do", screen_of(one), "page-same-not"))

@@ -3,9 +3,10 @@
 use std::collections::HashSet;
 
 use allod_api::{
-    ADDRESS_PATH, CompanyJson, HoldJson, KnownBy, MoveTaskState, ShowMove, things::answers,
+    ADDRESS_PATH, CompanyJson, HoldJson, KnownBy, MoveTaskState, ShowMove,
+    data_categories::matches_query,
 };
-use allod_formats::time_text::{known_time, now};
+use allod_formats::time_text::{format_sortable, now};
 
 use crate::framework::{PageContext, PageError};
 
@@ -32,7 +33,7 @@ impl Told {
 
     /// Whether this is the address, and its holder was told.
     pub fn covers(&self, id: &str, hold: &HoldJson) -> bool {
-        self.ids.contains(id) && hold.by != KnownBy::Peer && answers(&hold.what, ADDRESS_PATH)
+        self.ids.contains(id) && hold.by != KnownBy::Peer && matches_query(&hold.what, ADDRESS_PATH)
     }
 
     /// After the move, a company that was told has the current address.
@@ -43,7 +44,7 @@ impl Told {
             .filter(|hold| self.has_moved && self.covers(&one.who.id, hold))
         {
             hold.sure = true;
-            hold.since = Some(known_time(now()));
+            hold.since = Some(format_sortable(now()));
         }
     }
 

@@ -12,8 +12,9 @@ use crate::{
     framework::{
         FormData, PageContext, PageResult, Routes, Tab,
         ask_form::{self, Wish},
-        company_places, customer_path, go, late, mention_theirs,
+        company_places, customer_path, go, mention_theirs,
         parts::*,
+        warning_span,
     },
 };
 
@@ -54,7 +55,7 @@ async fn ask_one(mut context: PageContext, id: String, sent: FormData) -> PageRe
                 .try_call(ask.optional(wish.optional).reason(wish.reason))
                 .await
             {
-                Err(error) => late(context.refusal(&error)?),
+                Err(error) => warning_span(context.refusal(&error)?),
                 Ok(asked) => {
                     let said = if asked.state == AskDelivery::Sent {
                         "page-serve-ask-sent"
@@ -87,7 +88,7 @@ async fn all(context: PageContext) -> PageResult {
 fn summary(round: &RoundJson) -> Markup {
     html! {
         p { (mention_theirs(&round.selectors)) " · " (purpose(round.purpose.as_text())) }
-        @for (id, count) in round.passed_over() { (aside(msg!(id, count))) }
+        @for (id, count) in round.skipped_groups() { (aside(msg!(id, count))) }
     }
 }
 
@@ -139,7 +140,7 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
                 )
                 .await
             {
-                Err(error) => Some(late(context.refusal(&error)?)),
+                Err(error) => Some(warning_span(context.refusal(&error)?)),
                 Ok(_) if sends && context.is_complete() => return Ok(go(ALL)),
                 Ok(_) if sends => return Ok(context.tell(ALL, failed("page-shards-not-asked"))),
                 Ok(counted) => return confirm(&context, &sent, &counted),

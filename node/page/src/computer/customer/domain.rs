@@ -9,7 +9,8 @@ use maud::{Markup, html};
 use crate::{
     computer::places::for_a_company,
     framework::{
-        Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, go, late, parts::*,
+        Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, go, parts::*,
+        warning_span,
     },
 };
 
@@ -29,7 +30,7 @@ pub fn routes() -> Routes {
 async fn own(context: &PageContext) -> Result<Option<OwnDomainJson>, PageError> {
     for_a_company(context, "/")?;
     match context.try_call(ShowDomain::new().unchecked(true)).await {
-        Err(ClientError::Answered(error)) if error.id == "domain-none" => Ok(None),
+        Err(ClientError::Rejected(error)) if error.id == "domain-none" => Ok(None),
         other => other.map(Some).map_err(|error| context.trouble(&error)),
     }
 }
@@ -107,9 +108,9 @@ fn result(own: &OwnDomainJson) -> Markup {
         .is_some_and(|restore| !restore.is_published);
     html! {
         @if own.state != DomainState::Proven {
-            (late(said))
+            (warning_span(said))
         } @else if lacks_restore {
-            (late(msg!("restore-key-old-file", site = &own.domain)))
+            (warning_span(msg!("restore-key-old-file", site = &own.domain)))
         } @else {
             (succeeded(said))
         }
@@ -121,7 +122,7 @@ async fn name(mut context: PageContext, sent: FormData) -> PageResult {
     match context.try_call(ProveDomain::new(sent.one("site"))).await {
         Ok(own) => Ok(context.tell(HERE, result(&own))),
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             screen(&context, sent.one("site")).await
         }
     }
@@ -134,7 +135,7 @@ async fn replace_key(context: PageContext) -> PageResult {
     context
         .call_or_back(ProveDomain::new(own.domain).new_key(true), HERE)
         .await?;
-    Ok(context.tell(HERE, late("domain-new-key")))
+    Ok(context.tell(HERE, warning_span("domain-new-key")))
 }
 
 async fn check(context: PageContext) -> PageResult {

@@ -2,7 +2,7 @@
 
 use allod_api::{GivenJson, INVOICE_KIND, PeerJson, SendInvoice};
 use allod_formats::invoice::{Invoice, InvoiceError, InvoiceLine};
-use allod_messages::{things::field_label, typed};
+use allod_messages::{fields::field_label, typed};
 use allod_protocol::{model::value::Type, step::command::Delivery};
 use axum::{
     extract::{Multipart, Path},
@@ -13,8 +13,8 @@ use maud::{Markup, html};
 
 use super::{back_to, below, open, who};
 use crate::framework::{
-    Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, customer_path, late,
-    own_detail, own_details, parts::*,
+    Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, customer_path,
+    own_detail, own_details, parts::*, warning_span,
 };
 
 /// How many lines the form has. A longer invoice comes as its original, or through the gateway.
@@ -117,7 +117,7 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
 /// name.
 fn amount(sent: &FormData, name: &str) -> Option<String> {
     let typed = sent.some(name)?.trim_end_matches(['%', ' ']);
-    Some(typed::amount(typed, lang()).unwrap_or_else(|| format!("{typed}?")))
+    Some(typed::normalise_amount(typed, lang()).unwrap_or_else(|| format!("{typed}?")))
 }
 
 fn lines(sent: &FormData) -> Vec<InvoiceLine> {
@@ -138,7 +138,8 @@ fn lines(sent: &FormData) -> Vec<InvoiceLine> {
 
 fn read(sent: &FormData, original: Option<&[u8]>) -> Invoice {
     let text = |name| sent.some(name).map(|text| text.replace('\r', ""));
-    let day = |name| text(name).map(|day| typed::written(Type::Date, &day, lang()).unwrap_or(day));
+    let day =
+        |name| text(name).map(|day| typed::normalise(Type::Date, &day, lang()).unwrap_or(day));
     Invoice {
         number: sent.one("number").to_owned(),
         issue_date: day("issue_date").unwrap_or_default(),
@@ -164,7 +165,7 @@ async fn give(
     let too_large = |_| {
         context.tell(
             below(&peer, "invoice"),
-            late(say("page-serve-invoice-bad-original")),
+            warning_span(say("page-serve-invoice-bad-original")),
         )
     };
     let (sent, files) = FormData::with_files(form_data).await.map_err(too_large)?;
@@ -175,10 +176,11 @@ async fn give(
     let invoice = read(&sent, original);
     let number = sent.one("number");
 
-    let (wrong, why) = match invoice.fields() {
-        Err(InvoiceError(wrong, _)) => {
-            (wrong, late(say(format!("page-serve-invoice-bad-{wrong}"))))
-        }
+    let (wrong, why) = match invoice.to_fields() {
+        Err(InvoiceError(wrong, _)) => (
+            wrong,
+            warning_span(say(format!("page-serve-invoice-bad-{wrong}"))),
+        ),
         Ok(_) => match context
             .try_call(SendInvoice {
                 name: peer.id.clone(),
@@ -186,7 +188,7 @@ async fn give(
             })
             .await
         {
-            Err(error) => ("number", late(context.refusal(&error)?)),
+            Err(error) => ("number", warning_span(context.refusal(&error)?)),
             Ok(GivenJson { told }) => {
                 let has_it =
                     !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);

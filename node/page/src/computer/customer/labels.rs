@@ -7,8 +7,8 @@ use maud::{Markup, html};
 use super::{back_to, below, open, who};
 use crate::{
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, customer_path, go, late,
-        parts::*,
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, customer_path, go, parts::*,
+        warning_span,
     },
     peers::name_field,
 };
@@ -108,7 +108,7 @@ async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResul
         .try_call(SetPeerCustomer::new(&peer.id).customer(number))
         .await
     {
-        late(context.refusal(&error)?)
+        warning_span(context.refusal(&error)?)
     } else {
         return Ok(context.done(
             customer_path(&peer.id),

@@ -2,8 +2,8 @@
 //! came of it.
 
 use allod_api::{BreachToldJson, ReportBreach};
-use allod_formats::time_text::{self, Meaning};
-use allod_messages::things::{ME, of_selectors, schema};
+use allod_formats::time_text::{self, TimeBound};
+use allod_messages::fields::{ME, find_schema, groups_of_selectors};
 use allod_protocol::step::command::Delivery;
 use itertools::Itertools;
 use jiff::tz::TimeZone;
@@ -13,8 +13,8 @@ use super::Step;
 use crate::{
     computer::places::for_a_company,
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, bdi, late, mention_theirs,
-        parts::*, texts,
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, as_strs, bdi,
+        mention_theirs, parts::*, warning_span,
     },
 };
 
@@ -51,7 +51,7 @@ fn selectors(sent: &FormData) -> Vec<String> {
         .into_iter()
         .chain([sent.one("other")])
         .flat_map(|list| list.split([' ', ',']));
-    let every = schema("contact")
+    let every = find_schema("contact")
         .into_iter()
         .flat_map(|contact| &contact.fields);
     let every = every.map(|field| format!("{ME}/{}", field.name));
@@ -70,7 +70,7 @@ async fn new(context: PageContext) -> PageResult {
 
 fn form(context: &PageContext, sent: &FormData) -> PageResult {
     let ticked = sent.all("what");
-    let offered = of_selectors(&locale(), &OFFERED.map(|field| format!("{ME}/{field}")));
+    let offered = groups_of_selectors(&locale(), &OFFERED.map(|field| format!("{ME}/{field}")));
     let explained = |id| label_with_hint(id, "how");
     let tick = |id: &str, value: &str, label: Markup| {
         Choice::checkbox("what", id, value)
@@ -111,7 +111,7 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
     let sends = step == Step::Send;
     let zone = TimeZone::system();
     let text = sent.one("text").replace('\r', "");
-    let since = time_text::parse_time(sent.one("since"), Meaning::Since, time_text::now(), &zone);
+    let since = time_text::parse_time(sent.one("since"), TimeBound::Since, time_text::now(), &zone);
     context.said = if step == Step::Change {
         None
     } else if since.is_none() && sent.has("since") {
@@ -125,7 +125,7 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
             )
             .await
         {
-            Err(error) => Some(late(context.refusal(&error)?)),
+            Err(error) => Some(warning_span(context.refusal(&error)?)),
             Ok(answer) if sends && !context.is_complete() => {
                 return unfinished(&context, &sent, &answer);
             }
@@ -195,11 +195,11 @@ fn outcome(answer: &BreachToldJson) -> Markup {
         .filter(|told| told.state == Delivery::Delivered)
         .count();
     let queued = answer.told.len() - reached;
-    let untold = texts(&answer.untold);
+    let untold = as_strs(&answer.untold);
     html! {
         b { (msg!("page-serve-leak-told", count = reached)) } " "
         @if queued > 0 { (msg!("page-serve-leak-queued", count = queued)) " " }
-        @if !untold.is_empty() { (locale().about_all("page-serve-leak-untold", &untold)) " " }
+        @if !untold.is_empty() { (locale().say_about_peers("page-serve-leak-untold", &untold)) " " }
         (say("watching-authority"))
     }
 }

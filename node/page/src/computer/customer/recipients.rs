@@ -4,7 +4,7 @@ use allod_api::{
     AddRecipient, FieldJson, GrantJson, ListRecipients, PassOn, PeerJson, RecipientJson,
     RemoveRecipient,
 };
-use allod_messages::things::{self, of_fields};
+use allod_messages::fields::{self, groups_of_fields};
 use allod_protocol::model::path::ONLY_FOR;
 use maud::{Markup, html};
 
@@ -14,8 +14,9 @@ use crate::{
     framework::{
         Choice, Field, FormData, PageContext, PageResult, Routes, Select, Tab,
         ask_form::{self, PURPOSES},
-        bdi, customer_path, late, lent_row, mention_theirs,
+        bdi, customer_path, lent_row, mention_theirs,
         parts::*,
+        warning_span,
     },
 };
 
@@ -36,7 +37,11 @@ async fn screen(context: &PageContext, sent: &FormData) -> PageResult {
     for_a_company(context, "/")?;
     let all = context.items(ListRecipients::new()).await?;
     let mut offered = ask_form::offered();
-    offered.retain(|(_, selectors)| selectors.iter().all(|selector| things::is_mine(selector)));
+    offered.retain(|(_, selectors)| {
+        selectors
+            .iter()
+            .all(|selector| fields::is_own_detail(selector))
+    });
     offered.extend(
         ask_form::SUGGESTED.map(|name| (name.to_owned(), vec![format!("{ONLY_FOR}/*/{name}")])),
     );
@@ -83,7 +88,7 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
         return Ok(context.done(HERE, msg!("recipients-added", name)));
     };
 
-    context.said = Some(late(context.refusal(&error)?));
+    context.said = Some(warning_span(context.refusal(&error)?));
     screen(&context, &sent).await
 }
 
@@ -101,10 +106,10 @@ pub fn section(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> 
         Vec::from_iter(
             loan.recipients
                 .iter()
-                .filter_map(|one| one.clone().only(is_lent)),
+                .filter_map(|one| one.clone().restricted_to(is_lent)),
         )
     };
-    let all = RecipientJson::merged(&Vec::from_iter(loans.iter().copied().flat_map(live)));
+    let all = RecipientJson::merge_all(&Vec::from_iter(loans.iter().copied().flat_map(live)));
 
     html! {
         @if !all.is_empty() {
@@ -146,7 +151,9 @@ async fn pass_on(context: PageContext, id: String, sent: FormData) -> PageResult
         (back_to(&peer))
         div.top data-still { h1 { (msg!("recipients-values", name)) } }
         dl.record {
-            @for thing in of_fields(&locale(), &things::in_order(&fields)) { (lent_row(&thing.label, &thing.value)) }
+            @for thing in groups_of_fields(&locale(), &fields::in_schema_order(&fields)) {
+                (lent_row(&thing.label, &thing.value))
+            }
         }
         @if read.is_cut { (paragraph("page-serve-values-cut")) }
         p { (msg!("recipients-reported", peer = &peer.peer, name)) }

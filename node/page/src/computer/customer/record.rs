@@ -3,8 +3,9 @@
 //! Nothing here writes: a lent value in the company's record could no longer be taken back.
 
 use allod_api::FieldJson;
-use allod_messages::things::{
-    self, ME, Thing, is_mine, is_only_for, of_fields, parts, shortened, text_field,
+use allod_messages::fields::{
+    self, FieldGroup, ME, groups_of_fields, is_only_for, is_own_detail, shortened, split_path,
+    text_field,
 };
 use allod_protocol::sharing::gift::ID_PREFIX;
 use allod_search::links::phone_key;
@@ -57,12 +58,12 @@ pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
 
     // Under this path, a label does not repeat whose record it is.
     let unnamed = |field: &FieldJson| FieldJson {
-        path: format!("{ME}/{}", parts(&field.path).2),
+        path: format!("{ME}/{}", split_path(&field.path).2),
         ..field.clone()
     };
-    let things = of_fields(
+    let things = groups_of_fields(
         &locale(),
-        &things::in_order(&contact.iter().map(unnamed).collect_vec()),
+        &fields::in_schema_order(&contact.iter().map(unnamed).collect_vec()),
     );
     let both = lent
         .iter()
@@ -86,7 +87,7 @@ pub fn section(contact: &[FieldJson], lent: &[&String]) -> Markup {
 
 /// What is lent beside the record, with the differences named. The `things` are made of the `lent`
 /// fields.
-pub fn beside(contact: &[FieldJson], things: &[Thing], lent: &[FieldJson]) -> Markup {
+pub fn beside(contact: &[FieldJson], things: &[FieldGroup], lent: &[FieldJson]) -> Markup {
     let rows = things
         .iter()
         .map(|thing| (thing, compared(contact, thing, lent)))
@@ -120,7 +121,11 @@ pub fn beside(contact: &[FieldJson], things: &[Thing], lent: &[FieldJson]) -> Ma
 }
 
 /// What the record has of a lent thing, and whether a part that both have differs.
-fn compared(contact: &[FieldJson], thing: &Thing, lent: &[FieldJson]) -> (Option<String>, bool) {
+fn compared(
+    contact: &[FieldJson],
+    thing: &FieldGroup,
+    lent: &[FieldJson],
+) -> (Option<String>, bool) {
     let mut own = Vec::new();
     let mut differs = false;
     for field in lent
@@ -132,9 +137,9 @@ fn compared(contact: &[FieldJson], thing: &Thing, lent: &[FieldJson]) -> (Option
         };
 
         differs |= !is_same(
-            parts(&field.path).2,
+            split_path(&field.path).2,
             &value,
-            &things::value(&locale(), field),
+            &fields::format_field(&locale(), field),
         );
         own.push(FieldJson {
             path: field.path.clone(),
@@ -143,7 +148,7 @@ fn compared(contact: &[FieldJson], thing: &Thing, lent: &[FieldJson]) -> (Option
     }
 
     (
-        of_fields(&locale(), &own).pop().map(|own| own.value),
+        groups_of_fields(&locale(), &own).pop().map(|own| own.value),
         differs,
     )
 }
@@ -151,8 +156,10 @@ fn compared(contact: &[FieldJson], thing: &Thing, lent: &[FieldJson]) -> (Option
 /// The record's value for a path that a customer lends. A list often has a name in two columns.
 fn own_value(contact: &[FieldJson], lent: &str) -> Option<String> {
     let value = |name: &str| {
-        let field = contact.iter().find(|field| parts(&field.path).2 == name)?;
-        Some(things::value(&locale(), field)).filter(|value| !value.is_empty())
+        let field = contact
+            .iter()
+            .find(|field| split_path(&field.path).2 == name)?;
+        Some(fields::format_field(&locale(), field)).filter(|value| !value.is_empty())
     };
     let joined = || {
         Some(
@@ -163,8 +170,8 @@ fn own_value(contact: &[FieldJson], lent: &str) -> Option<String> {
         )
     };
 
-    match parts(lent).2 {
-        _ if !is_mine(lent) && !is_only_for(lent) => None,
+    match split_path(lent).2 {
+        _ if !is_own_detail(lent) && !is_only_for(lent) => None,
         "name" => value("name")
             .or_else(joined)
             .filter(|name| !name.is_empty()),

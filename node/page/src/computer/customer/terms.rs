@@ -44,7 +44,7 @@ async fn show(context: PageContext) -> PageResult {
                     (subheading("page-serve-terms-waiting"))
                     (ledger(context.paged(&waiting), |one| html! {
                         div.row {
-                            (link_to(path(&one.proposal), say_about(&one.standing(), &one.who)))
+                            (link_to(path(&one.proposal), say_about(&one.state_message_id(), &one.who)))
                             span.end.until { (locale().day(&one.at)) }
                         }
                     }))

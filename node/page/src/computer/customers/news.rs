@@ -9,11 +9,13 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_formats::time_text;
-use allod_messages::customers::{deed, name, when};
+use allod_messages::customers::{describe_deed, name, time_element};
 use maud::{Markup, html};
 
 use super::link;
-use crate::framework::{Item, NEAR, PageContext, Rank, Reader, bdi, on_shard, parts::*, time};
+use crate::framework::{
+    Item, NEAR, PageContext, Rank, Reader, bdi, on_shard, parts::*, timestamp_of,
+};
 
 /// A running system confirms within seconds. After this long it is worth a notification.
 const STUCK: Duration = Duration::from_secs(10 * 60);
@@ -129,7 +131,7 @@ fn download(reader: &Reader, download: &DownloadJson) -> Item {
 }
 
 fn purges(held: &HeldPurgesJson) -> Item {
-    let since = time(&held.since).unwrap_or_else(time_text::now);
+    let since = timestamp_of(&held.since).unwrap_or_else(time_text::now);
     let is_stuck = time_text::now().since(since) >= STUCK;
     let title = msg!("customers-held", count = held.people);
     let why = msg!(
@@ -154,8 +156,8 @@ pub fn deeds(deeds: &[CustomerDeedJson]) -> Markup {
         ul.happened {
             @for CustomerDeedJson { who, did } in deeds {
                 li {
-                    (when(&locale(), did.at))
-                    p { (link(who)) " " (deed(&locale(), did)) "." }
+                    (time_element(&locale(), did.at))
+                    p { (link(who)) " " (describe_deed(&locale(), did)) "." }
                 }
             }
         }

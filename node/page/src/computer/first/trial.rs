@@ -8,7 +8,7 @@ use std::sync::Mutex;
 use allod_api::ContractJson;
 use allod_finance::Books;
 use allod_formats::import::{Hints, ImportError, confined};
-use allod_messages::insights::{contract_json, found::Found};
+use allod_messages::insights::{contract_json, found::ContractSummary};
 use axum::{extract::Request, response::Response};
 use maud::{Markup, html};
 use tokio::task::spawn_blocking;
@@ -77,7 +77,7 @@ fn form(context: &PageContext) -> Markup {
 fn result(context: &PageContext, preview: &Preview) -> Markup {
     let count = preview.payments;
     html! {
-        @if let Some(found) = Found::of(&locale(), &preview.contracts) {
+        @if let Some(found) = ContractSummary::new(&locale(), &preview.contracts) {
             div.top { h1 { (found.title()) } (lead_line(msg!("page-first-try-read", count))) }
             (sections(&found, None))
         } @else if count > 0 {
@@ -128,7 +128,7 @@ fn preview_of(name: &str, upload: &Upload) -> Option<Preview> {
         match file
             .content
             .as_ref()
-            .map(|bytes| confined::read(bytes, Hints::of(&file.name, None, None)))
+            .map(|bytes| confined::read(bytes, Hints::new(&file.name, None, None)))
         {
             Ok(Ok(read)) => records.extend(read.records.iter()),
             Ok(Err(ImportError::Unsure(_))) => is_unsure = true,

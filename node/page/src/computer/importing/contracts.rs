@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_api::ListContracts;
-use allod_messages::{Message, insights::found::Found};
+use allod_messages::{Message, insights::found::ContractSummary};
 use maud::{Markup, html};
 
 use crate::{
@@ -24,7 +24,7 @@ pub(super) async fn top(context: &PageContext, counted: Message) -> Markup {
     let locale = locale();
     let contracts = answer.and_then(Result::ok).map(|all| all.items);
     html! {
-        @if let Some(found) = contracts.as_ref().and_then(|contracts| Found::of(&locale, contracts)) {
+        @if let Some(found) = contracts.as_ref().and_then(|contracts| ContractSummary::new(&locale, contracts)) {
             div.top { h1 { (found.title()) } p.lead { (counted) ". " (say("page-import-only-here")) } }
             (sections(&found, Some(context)))
         } @else {

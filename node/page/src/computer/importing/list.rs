@@ -1,7 +1,7 @@
 //! The screen on which a company says which column of its customer list is the customer number.
 
 use allod_api::ImportedJson;
-use allod_messages::{plain, things::field_label};
+use allod_messages::{fields::field_label, plain};
 use maud::{Markup, html};
 
 use super::{Outcome, import_of, last_outcomes, send, table::keep};

@@ -9,7 +9,7 @@ use maud::{Markup, html};
 
 use super::{LastUpload, Outcome, Table, import_file, import_of, last_outcomes, next_of};
 use crate::framework::{
-    Choice, FormData, PageContext, PageResult, Tab, bdi, go, late, locked, parts::*,
+    Choice, FormData, PageContext, PageResult, Tab, bdi, go, locked, parts::*, warning_span,
 };
 
 pub(super) fn path(place: usize) -> String {
@@ -46,16 +46,16 @@ pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
 pub(super) fn preview(table: &Understood) -> Markup {
     if !table.readings.is_empty() {
         return ledger(
-            imports::readings(table, lang()),
+            imports::describe_readings(table, lang()),
             |sentence| html! { p { (sentence) } },
         );
     }
     html! {
         ul.ledger.payments { @for payment in &table.rows {
-            @let [day, payee, what] = imports::in_words(payment, lang());
+            @let [day, payee, what] = imports::describe_payment(payment, lang());
             li { div.row { span { span.soft { (day) } " " span.yours { (bdi(&payee)) } } " " b.end { (what) } } }
         } }
-        p.soft { (imports::counts(table, lang())) }
+        p.soft { (imports::describe_counts(table, lang())) }
     }
 }
 
@@ -182,7 +182,7 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
     for question in imports::questions(&table, lang()) {
         let answers = sent.all(&question.topic.key());
         if table.unsure.contains(&question.topic) || answers != question.chosen {
-            imports::answer(&table, &mut map, question.topic, &answers);
+            imports::apply_answer(&table, &mut map, question.topic, &answers);
         }
     }
 
@@ -198,7 +198,7 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
 
     let here = path(place);
     let Some(table) = read.table else {
-        return Ok(context.tell(&here, late(read.read.err().unwrap_or_default())));
+        return Ok(context.tell(&here, warning_span(read.read.err().unwrap_or_default())));
     };
 
     let is_sure = table.understood.unsure.is_empty();

@@ -1,7 +1,7 @@
 //! Screens that ask before an import is undone, and undo it.
 
 use allod_api::{ListImports, UndoImport};
-use allod_messages::things;
+use allod_messages::fields;
 use maud::html;
 
 use super::files_of;
@@ -53,7 +53,7 @@ pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> Pa
         ul.tight {
             @for each in held {
                 li {
-                    (marked(things::selector_label(&locale(), &each.path))) " "
+                    (marked(fields::selector_label(&locale(), &each.path))) " "
                     (msg!("page-import-held-by", peer = mentioned(&each.peer)))
                 }
             }

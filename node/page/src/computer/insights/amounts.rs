@@ -1,8 +1,8 @@
 //! Formats the amounts of money and the days that the control API gives as text.
 
 use allod_messages::insights::{
-    figures::{Series, day, number},
-    period::{Period, opens},
+    figures::{Series, parse_day, parse_number},
+    period::{Period, payments_link},
 };
 use maud::Markup;
 use rust_decimal::Decimal;
@@ -10,23 +10,25 @@ use rust_decimal::Decimal;
 use crate::framework::parts::*;
 
 pub fn money(amount: &str, currency: &str) -> String {
-    locale().money(number(amount), currency)
+    locale().money(parse_number(amount), currency)
 }
 
 /// Formats a day that the control API gives as text.
 pub fn date(text: &str) -> String {
-    locale().date_text(day(text))
+    locale().date_text(parse_day(text))
 }
 
 /// Whether that day is at most so many days ago.
 pub fn is_within(text: &str, days: i64) -> bool {
-    day(text) >= locale().day_ahead(-days)
+    parse_day(text) >= locale().day_ahead(-days)
 }
 
 /// Renders the total of all time, as a link to the payments that have `value` as their `choice`.
 pub fn total(series: &Series<'_>, choice: &str, value: &str) -> Markup {
-    opens(
-        &Period::default().payments(series.unit).with(choice, value),
+    payments_link(
+        &Period::default()
+            .payments_url(series.unit)
+            .with_param(choice, value),
         locale().money(series.total(), series.unit),
     )
 }
@@ -38,14 +40,14 @@ pub fn unsigned_list<'a>(
 ) -> (Markup, bool) {
     let is_negative = all
         .clone()
-        .all(|(amount, _)| number(amount) < Decimal::ZERO);
+        .all(|(amount, _)| parse_number(amount) < Decimal::ZERO);
     let sign = if is_negative {
         Decimal::NEGATIVE_ONE
     } else {
         Decimal::ONE
     };
     (
-        all_of(all.map(|(amount, currency)| locale().money(sign * number(amount), currency))),
+        all_of(all.map(|(amount, currency)| locale().money(sign * parse_number(amount), currency))),
         is_negative,
     )
 }

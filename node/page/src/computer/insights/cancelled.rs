@@ -2,7 +2,7 @@
 
 use allod_api::CancelledJson;
 use allod_messages::{
-    insights::figures::{day, warning},
+    insights::figures::{late_debit_warning, parse_day},
     rights::path,
 };
 use maud::{Render, html};
@@ -38,7 +38,7 @@ pub fn news(all: &[CancelledJson]) -> Vec<Item> {
             let line = html! { (dates(one)) " " (say("insights-debit-check")) };
             let item = Item::new(
                 Rank::Waits,
-                warning(&locale(), one)?.render(),
+                late_debit_warning(&locale(), one)?.render(),
                 path(&one.request),
                 line,
             );
@@ -54,7 +54,7 @@ pub fn news(all: &[CancelledJson]) -> Vec<Item> {
         let item =
             Item::new(Rank::Ends, title, path(&one.request), dates(one).render()).cause(&one.sent);
         (is_ending || is_within(&one.sent, CANCELLED_DAYS))
-            .then(|| item.deadline(one.last_day.as_deref().map(day)))
+            .then(|| item.deadline(one.last_day.as_deref().map(parse_day)))
     };
     all.iter().filter_map(item).collect()
 }

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use allod_api::Url;
 use allod_messages::insights::{
-    figures::{month, month_name, months_before, share},
-    period::opens,
+    figures::{format_month, month_name, months_before, share},
+    period::payments_link,
 };
 use itertools::Itertools;
 use jiff::civil::Date;
@@ -41,7 +41,7 @@ impl Column {
     /// The month that begins on `first`, with its figure among `periods`.
     pub fn month(first: Date, periods: &BTreeMap<Date, Decimal>) -> Self {
         let short = short_month(first);
-        let long = month(&locale(), first);
+        let long = format_month(&locale(), first);
         Self {
             short,
             long,
@@ -128,7 +128,7 @@ impl Chart<'_> {
     fn with_table(&self, picture: &Markup, links: &[Url]) -> Markup {
         let rows = self.columns.iter().enumerate().map(|(place, column)| {
             let cell = |value: &Option<Decimal>| match (value.map(self.written), links.get(place)) {
-                (Some(figure), Some(link)) => opens(link, figure),
+                (Some(figure), Some(link)) => payments_link(link, figure),
                 (figure, _) => figure.as_deref().unwrap_or("–").render(),
             };
             (

@@ -5,9 +5,10 @@ use allod_formats::payee::category::OTHER;
 use allod_messages::{
     insights::{
         figures::{
-            full_name, own_name, payments_url, price, renews_within, rise, rose_within, warning,
+            full_name, late_debit_warning, own_name, payments_url, price, price_rise_text,
+            renews_within, rose_within,
         },
-        found::{Found, RISE_DAYS},
+        found::{ContractSummary, RISE_DAYS},
     },
     rights,
 };
@@ -71,7 +72,7 @@ pub async fn all(context: PageContext) -> PageResult {
         0 => msg!("insights-contracts", count = running),
         count => msg!("insights-renew-soon", count),
     };
-    let monthly = Found::of(&locale(), &all).map(|found| found.monthly());
+    let monthly = ContractSummary::new(&locale(), &all).map(|found| found.monthly_cost());
 
     context.screen(Tab::Contracts, "contracts-place").show(html! {
         div.top {
@@ -127,7 +128,7 @@ fn row(context: &PageContext, contract: &ContractJson, title: &Markup) -> Markup
         }
         @if let Some(cancelled) = &contract.cancelled {
             p { a href=(rights::path(&cancelled.request)) { (dates(cancelled)) } }
-            @if let Some(warning) = warning(&locale(), cancelled) { p.late { (warning) "." } }
+            @if let Some(warning) = late_debit_warning(&locale(), cancelled) { p.late { (warning) "." } }
         } @else if contract.switched {
             (paragraph("contracts-switched"))
         } @else {
@@ -138,7 +139,7 @@ fn row(context: &PageContext, contract: &ContractJson, title: &Markup) -> Markup
                 (link_to(cancel_path(contract), with_unseen("insights-end-it", &name)))
             }
             @if let Some(wish) = &contract.replaced_by {
-                (link_to(Url::new("/buy").part(wish), "wishes-switch-see-choice"))
+                (link_to(Url::new("/buy").segment(wish), "wishes-switch-see-choice"))
             } @else {
                 (link_to(compare_path(contract), with_unseen("wishes-page-compare-offers", &name)))
             }
@@ -158,7 +159,7 @@ fn outlook(contract: &ContractJson) -> Markup {
     };
     let amount = locale().money(contract.yearly(&contract.value), &contract.unit);
     let rise = if rose_within(&locale(), contract, RISE_DAYS) {
-        rise(&locale(), contract)
+        price_rise_text(&locale(), contract)
     } else {
         None
     };
@@ -199,7 +200,7 @@ pub async fn rename(context: PageContext, sent: FormData) -> PageResult {
 }
 
 pub fn cancel_path(contract: &ContractJson) -> Url {
-    request_path(&contract.group, "cancel").with("price", &contract.value)
+    request_path(&contract.group, "cancel").with_param("price", &contract.value)
 }
 
 /// Leads to the user's wish of that category, or else to a new one with what the payments suggest
@@ -208,7 +209,7 @@ pub fn compare_path(contract: &ContractJson) -> Url {
     let category = Some(contract.category.as_str()).filter(|word| *word != OTHER);
     let currency = Some(contract.unit.as_str()).filter(|unit| !unit.is_empty());
     Url::new("/buy/new")
-        .with("from", &contract.group)
-        .with_some("category", category)
-        .with_some("currency", currency)
+        .with_param("from", &contract.group)
+        .with_optional_param("category", category)
+        .with_optional_param("currency", currency)
 }

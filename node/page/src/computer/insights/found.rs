@@ -3,7 +3,7 @@
 use allod_api::ContractJson;
 use allod_messages::insights::{
     figures::price,
-    found::{Found, NAMED},
+    found::{ContractSummary, NAMED_MAX},
 };
 use maud::{Markup, html};
 
@@ -15,9 +15,9 @@ use crate::{
 
 /// Renders all but the title. Before a home exists, there is no `context`, and nothing to link to
 /// or to correct.
-pub fn sections(found: &Found, context: Option<&PageContext>) -> Markup {
+pub fn sections(found: &ContractSummary, context: Option<&PageContext>) -> Markup {
     let is_linked = context.is_some();
-    let risen = found.risen();
+    let risen = found.price_rises();
     let name = |contract: &ContractJson| {
         html! { span.yours { @if is_linked { (contracts::link(contract)) } @else { (bdi(&contract.group)) } } }
     };
@@ -31,7 +31,7 @@ pub fn sections(found: &Found, context: Option<&PageContext>) -> Markup {
         section.part {
             (subheading("insights-found-dearest"))
             ul.ledger.short {
-                @for contract in found.contracts.iter().take(NAMED) {
+                @for contract in found.contracts.iter().take(NAMED_MAX) {
                     li {
                         div.row { (name(contract)) span.end { (price(&locale(), contract)) } }
                         @if let Some(context) = context {
@@ -41,7 +41,7 @@ pub fn sections(found: &Found, context: Option<&PageContext>) -> Markup {
                 }
             }
             p.soft {
-                @if let Some(others) = found.others() { (others) " " }
+                @if let Some(others) = found.unnamed_text() { (others) " " }
                 (say("insights-found-guessed"))
             }
             @if is_linked { (link_line(contracts::HERE, "insights-found-see")) }

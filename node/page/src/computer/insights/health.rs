@@ -2,7 +2,7 @@
 
 use allod_api::{AVERAGED, ListSums, SumPeriod, Url};
 use allod_messages::insights::{
-    figures::{Series, measure},
+    figures::{Series, format_quantity},
     period::Period,
 };
 use itertools::chain;
@@ -41,7 +41,7 @@ pub(super) async fn show(context: PageContext) -> PageResult {
                     nav.local aria-label=(say_text("insights-health-periods")) {
                         @for one in PERIODS {
                             @let name = say(format!("insights-health-by-{}", one.word()));
-                            (nav_link(Url::new(HERE).with("by", one.word()), one == by, name))
+                            (nav_link(Url::new(HERE).with_param("by", one.word()), one == by, name))
                         }
                     }
                 }
@@ -60,22 +60,22 @@ pub(super) async fn show(context: PageContext) -> PageResult {
 
 /// Draws a series under a sentence about its newest figure.
 fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
-    let last = series.last();
+    let last = series.last_period_start();
     let period = match by {
         SumPeriod::Day => Period::between(last, last),
         SumPeriod::Month => Period::month(last),
         SumPeriod::Year | SumPeriod::Whole => Period::year(last),
     };
-    let amount = measure(&locale(), series.periods()[&last], series.unit);
+    let amount = format_quantity(&locale(), series.periods()[&last], series.unit);
     let title = msg!(
         "insights-health-figure",
         group = series.group,
         amount = amount.clone(),
         by = by.word(),
-        when = period.words(&locale())
+        when = period.when_text(&locale())
     );
     let so_far = if series.group == "steps" {
-        period.so_far(&locale(), series.group, &amount)
+        period.so_far_title(&locale(), series.group, &amount)
     } else {
         None
     };

@@ -8,15 +8,15 @@ use allod_api::{ContractJson, ListOfKind, ListSums, ShowInsights, SumJson, Url};
 use allod_client::ClientError;
 use allod_finance::sums::REFUNDS;
 use allod_messages::{
+    fields::type_and_value,
     insights::{
         figures::{
-            comparison, day, full_name, measure, months_before, number, renews_within, rise,
-            rose_within,
+            comparison, format_quantity, full_name, months_before, parse_day, parse_number,
+            price_rise_text, renews_within, rose_within,
         },
-        period::{Period, opens, used},
+        period::{Period, payments_link, usage_sentence},
     },
     letter_format::long_date,
-    things::named,
 };
 use allod_protocol::sharing::gift::is_given;
 use itertools::Itertools;
@@ -50,8 +50,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     kept.retain(|one| one.record.parse().is_ok_and(|record| !is_given(&record)));
     let is_kept = |contract: &ContractJson| {
         kept.iter().any(|one| {
-            *named(&one.fields, "name").1 == contract.group
-                && *named(&one.fields, "date").1 == contract.to
+            *type_and_value(&one.fields, "name").1 == contract.group
+                && *type_and_value(&one.fields, "date").1 == contract.to
         })
     };
     let mut news = Vec::new();
@@ -93,13 +93,13 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
                     .await?
                     .into_iter();
                 let last = sums.rfind(|sum| sum.group == meter.group && sum.unit == meter.unit);
-                let amount = measure(
+                let amount = format_quantity(
                     &locale(),
-                    last.map(|sum| number(&sum.value)).unwrap_or_default(),
+                    last.map(|sum| parse_number(&sum.value)).unwrap_or_default(),
                     &meter.unit,
                 );
                 (
-                    used(&locale(), &meter.group, amount, day(&meter.last)),
+                    usage_sentence(&locale(), &meter.group, amount, parse_day(&meter.last)),
                     say_text("insights-one-year"),
                 )
             }
@@ -128,7 +128,7 @@ fn summary(contracts: &[ContractJson]) -> Vec<Item> {
     let week = contracts.iter().filter(|one| is_paid_this_week(one));
     let sums = week
         .clone()
-        .map(|one| (&one.unit, number(&one.value)))
+        .map(|one| (&one.unit, parse_number(&one.value)))
         .into_grouping_map()
         .sum();
     let mut items = Vec::new();
@@ -183,7 +183,8 @@ fn is_paid_this_week(contract: &ContractJson) -> bool {
     let is_paid_again =
         contract.is_running() || contract.last_payment_ahead && contract.cancelled.is_none();
     is_paid_again
-        && (0..=unseen).any(|months| week.contains(&months_before(day(&contract.to), -months)))
+        && (0..=unseen)
+            .any(|months| week.contains(&months_before(parse_day(&contract.to), -months)))
 }
 
 fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
@@ -195,11 +196,13 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
         "insights-week"
     };
     let title = msg!(id, amount, day = date(&first.to));
-    let period = Period::of(first);
+    let period = Period::from_sum(first);
 
     let refund = |sum: &SumJson| {
-        opens(
-            &period.payments(&sum.unit).with("category", REFUNDS),
+        payments_link(
+            &period
+                .payments_url(&sum.unit)
+                .with_param("category", REFUNDS),
             money(&sum.value, &sum.unit),
         )
     };
@@ -223,7 +226,15 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
         );
         return Some(item.action("/import", "insights-stale").cause(&first.to));
     }
-    Some(Item::new(Rank::Figure, title, period.on(Url::new("/payments")), line).cause(&first.value))
+    Some(
+        Item::new(
+            Rank::Figure,
+            title,
+            period.add_to_url(Url::new("/payments")),
+            line,
+        )
+        .cause(&first.value),
+    )
 }
 
 fn renewal(contract: &ContractJson) -> Item {
@@ -246,11 +257,11 @@ fn renewal(contract: &ContractJson) -> Item {
     // Without its year, the last payment would seem to be on the day of the next.
     let line = on(
         "insights-renews-why",
-        long_date(day(&contract.from), lang()),
+        long_date(parse_day(&contract.from), lang()),
     );
     Item::new(Rank::Renews, title, payee_page(&contract.group), line)
         .end(on("insights-renews-on", date(&contract.to)))
-        .deadline(day(&contract.to))
+        .deadline(parse_day(&contract.to))
         .money(&contract.value)
         .cause(&contract.from)
         .caveat("insights-renews-guessed")
@@ -264,7 +275,7 @@ fn rises(reader: &Reader, contracts: &[ContractJson]) -> Vec<Item> {
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
         let title = msg!("insights-dearer", name = &full_name(&locale(), contract));
-        let line = rise(&locale(), contract)?.render();
+        let line = price_rise_text(&locale(), contract)?.render();
         let item = Item::new(Rank::Dearer, title, payee_page(&contract.group), line)
             .money(more)
             .cause(contract.since.as_ref()?);

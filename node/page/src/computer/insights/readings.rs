@@ -3,9 +3,9 @@
 
 use allod_api::{IN_BED, ListKinds, SumPeriod};
 use allod_messages::{
-    insights::figures::{Series, group_name, measure, month},
+    fields::kind_label,
+    insights::figures::{Series, format_month, format_quantity, group_name},
     letter_format::long_date,
-    things::kind_label,
 };
 use jiff::{Span, civil::Date};
 use maud::{Markup, html};
@@ -52,7 +52,7 @@ pub(super) async fn lists(context: &PageContext, screen: &str) -> Result<Markup,
 /// Draws the last 30 days, 12 months or 20 years up to the newest figure.
 pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
     let periods = series.periods();
-    let last = series.last();
+    let last = series.last_period_start();
     let (count, step) = match by {
         SumPeriod::Day => (30, Span::new().days(1)),
         SumPeriod::Month => (12, Span::new().months(1)),
@@ -62,7 +62,7 @@ pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
         let name = short_month(*first);
         let (short, long) = match by {
             SumPeriod::Day => (format!("{} {name}", first.day()), long_date(*first, lang())),
-            SumPeriod::Month => (name, month(&locale(), *first)),
+            SumPeriod::Month => (name, format_month(&locale(), *first)),
             SumPeriod::Year | SumPeriod::Whole => {
                 (first.year().to_string(), first.year().to_string())
             }
@@ -77,7 +77,7 @@ pub(super) fn chart(series: &Series<'_>, by: SumPeriod) -> Markup {
     let firsts: Vec<Date> = std::iter::successors(Some(last), |day| day.checked_sub(step).ok())
         .take(count)
         .collect();
-    let written = |amount| measure(&locale(), amount, series.unit);
+    let written = |amount| format_quantity(&locale(), amount, series.unit);
     let what = group_name(&locale(), series.group);
     let chart = Chart {
         caption: format!(

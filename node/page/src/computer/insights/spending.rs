@@ -9,8 +9,8 @@ use std::{
 use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod, Url};
 use allod_finance::{CARD, FUTURE, sums::INCOME};
 use allod_messages::insights::{
-    figures::{Series, day, group_name, months_before, number, share},
-    period::{Period, opens},
+    figures::{Series, group_name, months_before, parse_day, parse_number, share},
+    period::{Period, payments_link},
 };
 use itertools::{Itertools, chain};
 use jiff::civil::Date;
@@ -104,7 +104,7 @@ impl Spending {
         let (future, others): (Vec<_>, Vec<_>) =
             others.into_iter().partition(|sum| sum.group == FUTURE);
         let months: BTreeSet<Date> = chain!(&by_month, &earned, &others)
-            .map(|sum| day(&sum.from))
+            .map(|sum| parse_day(&sum.from))
             .collect();
 
         let view = View::read(
@@ -174,7 +174,7 @@ impl Spending {
             @if !self.is_empty() {
                 (self.choice())
                 @if counts.is_empty() {
-                    p { (msg!("insights-nothing-then", when = self.view.chosen.words(&locale()))) }
+                    p { (msg!("insights-nothing-then", when = self.view.chosen.when_text(&locale()))) }
                 }
             }
             @for (place, unit) in currencies.enumerate() {
@@ -201,7 +201,7 @@ impl Spending {
             nav.periods aria-label=(say_text("insights-choose")) {
                 div.local {
                     @for year in years {
-                        a href=(Period::year(year).insights().as_str())
+                        a href=(Period::year(year).insights_url().as_str())
                             aria-current=[(year.year() == first.year()).then_some("true")]
                         { (year.year()) }
                     }
@@ -212,12 +212,12 @@ impl Spending {
                         @if self.months.contains(&one) {
                             @let month = Period::month(one);
                             @let name = with_unseen(short.render(), one.year());
-                            (nav_link(month.insights(), view.chosen == month, name))
+                            (nav_link(month.insights_url(), view.chosen == month, name))
                         } @else {
                             span.soft aria-hidden="true" { (short) }
                         }
                     }
-                    (nav_link(whole_year.insights(), view.chosen == whole_year, say("insights-whole-year")))
+                    (nav_link(whole_year.insights_url(), view.chosen == whole_year, say("insights-whole-year")))
                 }
             }
         }
@@ -239,14 +239,17 @@ impl Spending {
             usize::from(!is_first && sum(&categories, 0).is_none() && !categories.is_empty());
         let period = [view.chosen, view.beside][side];
         let amount = sum(&categories, side).unwrap_or_default();
-        let figure = opens(&period.payments(unit), locale().money(amount.abs(), unit));
+        let figure = payments_link(
+            &period.payments_url(unit),
+            locale().money(amount.abs(), unit),
+        );
         html! {
             section.part {
-                h2 { (period.spent(&locale(), figure, amount < Decimal::ZERO)) }
+                h2 { (period.spending_title(&locale(), figure, amount < Decimal::ZERO)) }
                 @if let Some(earned) = sum(&income, 0) {
-                    @let payments = view.chosen.payments(unit).with("category", INCOME);
-                    @let amount = opens(&payments, locale().money(earned, unit));
-                    p { (msg!("insights-came-in", amount, when = view.chosen.words(&locale()))) }
+                    @let payments = view.chosen.payments_url(unit).with_param("category", INCOME);
+                    @let amount = payments_link(&payments, locale().money(earned, unit));
+                    p { (msg!("insights-came-in", amount, when = view.chosen.when_text(&locale()))) }
                 }
                 @if unit.is_empty() { (paragraph("insights-no-currency")) }
                 (self.chart(unit))
@@ -321,7 +324,7 @@ impl Spending {
 
         let links: Vec<Url> = firsts
             .iter()
-            .map(|first| Period::month(*first).payments(unit))
+            .map(|first| Period::month(*first).payments_url(unit))
             .collect();
         chart.draw_linked(&links, &|place| self.view.chosen.contains(firsts[place]))
     }
@@ -338,11 +341,12 @@ impl Spending {
         };
         let rows = groups.iter().map(|(group, amounts)| {
             let periods = [self.view.chosen, self.view.beside];
-            let links = periods.map(|period| period.payments(unit).with("category", group));
+            let links =
+                periods.map(|period| period.payments_url(unit).with_param("category", group));
             let cells = amounts.iter().zip(&links).map(|(amount, link)| {
                 amount.map_or_else(
                     || "–".render(),
-                    |amount| opens(link, locale().money(amount, unit)),
+                    |amount| payments_link(link, locale().money(amount, unit)),
                 )
             });
             let name = link_to(
@@ -370,7 +374,10 @@ impl Spending {
                     @if context.query.has("companies") {
                         (context.pager(all.len()))
                     } @else if all.len() > LARGEST {
-                        (link_line(self.view.chosen.insights().with("companies", "all"), "insights-all-companies"))
+                        (link_line(
+                            self.view.chosen.insights_url().with_param("companies", "all"),
+                            "insights-all-companies"
+                        ))
                     }
                 }
             }
@@ -379,7 +386,7 @@ impl Spending {
 
     /// Renders who got the chosen period's spending, or who paid it with the category of income.
     fn by_payee(&self, sums: &[&SumJson], category: Option<&str>) -> Markup {
-        let Some(most) = sums.first().map(|sum| number(&sum.value)) else {
+        let Some(most) = sums.first().map(|sum| parse_number(&sum.value)) else {
             return Markup::default();
         };
 
@@ -387,15 +394,15 @@ impl Spending {
             let link = self
                 .view
                 .chosen
-                .payments(&sum.unit)
-                .with("payee", &sum.group)
-                .with_some("category", category);
+                .payments_url(&sum.unit)
+                .with_param("payee", &sum.group)
+                .with_optional_param("category", category);
             let name = html! { a.yours href=(payee_page(&sum.group)) { (bdi(&sum.group)) } };
-            let amount = number(&sum.value);
+            let amount = parse_number(&sum.value);
             let most = if sums.len() > 1 { most } else { Decimal::ZERO };
             (
                 with_share(&name, amount, most),
-                vec![opens(&link, locale().money(amount, &sum.unit))],
+                vec![payments_link(&link, locale().money(amount, &sum.unit))],
             )
         };
 
@@ -418,7 +425,7 @@ fn groups<'s>(pair: &'s [Vec<SumJson>], unit: &'s str) -> Groups<'s> {
     let mut groups = Groups::new();
     for (side, sums) in pair.iter().enumerate() {
         for sum in of_unit(sums, unit) {
-            groups.entry(&sum.group).or_default()[side] = Some(number(&sum.value));
+            groups.entry(&sum.group).or_default()[side] = Some(parse_number(&sum.value));
         }
     }
     groups

@@ -18,8 +18,8 @@ use super::{
 use crate::{
     computer::companies::choices::{self, confirm},
     framework::{
-        Field, FormData, PageContext, PageResult, Select, TextArea, chosen, company_path, go, late,
-        own_detail, own_details, parts::*, set_own_detail, texts,
+        Field, FormData, PageContext, PageResult, Select, TextArea, as_strs, chosen, company_path,
+        go, own_detail, own_details, parts::*, set_own_detail, warning_span,
     },
     rights::new::{choose_company, choose_right},
 };
@@ -93,8 +93,9 @@ async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
     let found = match find_company(context, chosen.one("who")).await {
         Ok(found) => found,
         Err(error) => {
-            let again = Url::new("/requests/new").with_some("right", chosen.some("right"));
-            return choices::which(context, &error, |id| again.clone().with("who", id)).await;
+            let again =
+                Url::new("/requests/new").with_optional_param("right", chosen.some("right"));
+            return choices::which(context, &error, |id| again.clone().with_param("who", id)).await;
         }
     };
     let company = found.as_ref();
@@ -128,11 +129,11 @@ fn letter_fields(chosen: &FormData, company: &Who, card: &[FieldJson]) -> Markup
     let own = |name| own_detail(card, name);
     let law = chosen.one_or(
         "law",
-        law::proposed(own("country"), own("postcode"), lang()).word(),
+        law::propose_law(own("country"), own("postcode"), lang()).word(),
     );
     let known = company.clone();
     let known = if is_for(chosen, RightWord::Undo) {
-        known.for_a_contract()
+        known.with_contract_addresses()
     } else {
         known
     };
@@ -165,7 +166,7 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
     match request(&context, &sent).await {
         Ok(made) => Ok(go(path(&made.request.request))),
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             form(&context, &sent).await
         }
     }
@@ -187,7 +188,7 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
             .try_call(RequestRight::new(addressee, right).text(text))
             .await
         {
-            Err(ClientError::Answered(error)) if error.id == "peer-too-old" => {
+            Err(ClientError::Rejected(error)) if error.id == "peer-too-old" => {
                 context.say_next(say_about("letter-too-old", name));
             }
             other => return other,
@@ -220,7 +221,7 @@ async fn request(context: &PageContext, sent: &FormData) -> Result<SentRequestJs
 
     let former = find_draft(context, sent.one("draft")).await?;
     let paths = match &former {
-        Some(former) if former.right == right => texts(&former.paths),
+        Some(former) if former.right == right => as_strs(&former.paths),
         _ if right == RightWord::Rectify => Vec::from_iter(sent.some("path")),
         _ => Vec::new(),
     };

@@ -26,7 +26,7 @@ pub async fn send(context: PageContext, id: String, sent: FormData) -> PageResul
         .await
     {
         // This is the second click of two, and the request's screen says what the first one did.
-        Err(ClientError::Answered(error)) if error.id == "letter-nothing-to-send" => {
+        Err(ClientError::Rejected(error)) if error.id == "letter-nothing-to-send" => {
             return Ok(go(&home));
         }
         answer => answer.map_err(|error| context.refused(&home, &error))?,
@@ -96,7 +96,7 @@ pub fn send_form(
 
 /// The form that changes the company's address.
 pub fn correction(view: &LetterJson) -> Url {
-    Url::new("/companies/add").with("name", &view.proceeding.addressee())
+    Url::new("/companies/add").with_param("name", &view.proceeding.addressee())
 }
 
 /// Says that the letter was refused, came back or may have left, and what the user can do about it.
@@ -112,7 +112,7 @@ pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
     };
 
     let in_doubt = if proceeding.is_in_doubt() {
-        proceeding.mishap()
+        proceeding.failed_mailing()
     } else {
         None
     };
@@ -135,7 +135,7 @@ pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
 /// The replies, those that the company surely wrote first, each with what the user can do about it.
 pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
     let proceeding = &view.proceeding;
-    let mut replies = proceeding.arrived();
+    let mut replies = proceeding.replies_by_arrival();
     replies.sort_by_key(|reply| (reply.kind != ReplyKind::Reply, !reply.sure));
     html! {
         @if !proceeding.replies.is_empty() {
@@ -178,14 +178,14 @@ fn quotation(subject: &str, text: &str, names: &[String], records: &[String]) ->
 
 /// The screen on which the user replies to this mail.
 pub fn reply_path(view: &LetterJson, reply: &str) -> Url {
-    Url::new(&below(view, "reply")).with("reply", reply)
+    Url::new(&below(view, "reply")).with_param("reply", reply)
 }
 
 fn can_reply(view: &LetterJson) -> bool {
     view.standing.state != RequestState::Withdrawn
         && view
             .proceeding
-            .posted()
+            .posted_letters()
             .iter()
             .any(|posted| posted.written.letter.is_some())
 }
@@ -193,7 +193,7 @@ fn can_reply(view: &LetterJson) -> bool {
 fn actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {
     let buttons = html! {
         @if can_reply(view) { (second_button_to(reply_path(view, &reply.reply), "letter-own-do")) }
-        @if view.proceeding.offers(reply) && !reply.aside {
+        @if view.proceeding.can_file(reply) && !reply.aside {
             (value_button("reply", &reply.reply, "letter-reply-do-aside"))
         }
     };
@@ -205,10 +205,10 @@ pub fn own_replies(view: &LetterJson) -> Markup {
     let lang = lang();
     let proceeding = &view.proceeding;
     html! {
-        @if proceeding.written_back().next().is_some() {
+        @if proceeding.sent_own_replies().next().is_some() {
             section.part {
                 (subheading("letter-own-replies"))
-                (ledger(proceeding.written_back(), |own| html! {
+                (ledger(proceeding.sent_own_replies(), |own| html! {
                     p { b { (bdi(&wording::own_reply_title(view, lang, own))) } }
                     p.soft { (long_date(own.mailing.day().0, lang)) }
                     (folded("letter-reply-read", quotation(&own.subject, &own.text, &own.files, &own.kept)))

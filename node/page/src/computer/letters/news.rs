@@ -9,7 +9,7 @@ use allod_client::ClientError;
 use allod_formats::time_text::now;
 use allod_messages::{
     letters::wording,
-    rights::{path, standing},
+    rights::{path, state_text},
 };
 use itertools::Itertools;
 use maud::{Render, html};
@@ -28,13 +28,13 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
     let lang = lang();
     // Some help desks mark a clerk's answer as automatic, so those are mentioned too, for a while.
     let is_news = |reply: &&LetterReply| {
-        let is_fresh = view.standing.today.since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
+        let is_fresh = view.standing.today.days_since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
         let is_automatic = reply.kind == ReplyKind::Automatic && reply.may_answer() && !reply.aside;
         let is_awaited = view.standing.next == NextStep::Remind && !proceeding.has_filed(reply);
         proceeding.is_open(reply)
             || (is_automatic && is_fresh && is_awaited && !proceeding.has_replied_to(reply))
     };
-    let open = proceeding.arrived().into_iter().filter(is_news);
+    let open = proceeding.replies_by_arrival().into_iter().filter(is_news);
     let reply = open.max_by_key(|reply| (reply.kind == ReplyKind::Reply, reply.sure))?;
     let id = match reply.kind {
         _ if !reply.sure => "letter-news-unsure",
@@ -58,8 +58,8 @@ fn reply_news(view: &LetterJson) -> Option<Item> {
         ),
         _ => (Rank::NewCompany, "letter-news-stands"),
     };
-    let title = wording::say(view, lang, id, reply.day());
-    let line = wording::say(view, lang, line, reply.day());
+    let title = wording::sentence(view, lang, id, reply.day());
+    let line = wording::sentence(view, lang, line, reply.day());
     let link = format!("{}#replies", path(&proceeding.request));
     let item = Item::new(rank, title.render(), link, line.render()).cause(&reply.reply);
     let item = if reply.is_doubtful() {
@@ -98,7 +98,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let now = now();
     let is_unsent = |request: &RequestJson| {
         request.letter.as_ref().is_some_and(|view| {
-            view.standing.next == NextStep::Send && view.proceeding.mishap().is_none()
+            view.standing.next == NextStep::Send && view.proceeding.failed_mailing().is_none()
         })
     };
     let unsent: Vec<_> = requests
@@ -124,7 +124,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let next = request.next.as_ref()?;
         let on = next.on.known()?;
         let letter = request.letter.as_ref();
-        let is_late = letter.map_or(on < now, LetterJson::is_time);
+        let is_late = letter.map_or(on < now, LetterJson::is_next_step_due);
         let rank = match next.what.known() {
             Some(NextStep::Send | NextStep::Resume) => Rank::Waits,
             // An authority reports directly to the user, who has nothing to note here. Once late,
@@ -138,7 +138,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             _ if on < now.after(NEAR) => Rank::Due,
             _ => Rank::Ends,
         };
-        let title = standing(&locale(), request);
+        let title = state_text(&locale(), request);
         let link = path(&request.request);
         if let Some(note) = letter.and_then(|letter| wording::mishap_note(letter, lang())) {
             let item = Item::new(Rank::Overdue, title.render(), link, note.render()).lasting();

@@ -33,8 +33,8 @@ use crate::{
     },
     domain::identity,
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Tab, bdi, go, late, own_detail,
-        own_details, parts::*, set_own_detail,
+        Choice, Field, FormData, PageContext, PageResult, Tab, bdi, go, own_detail, own_details,
+        parts::*, set_own_detail, warning_span,
     },
     rights::new::{hidden, request_path},
 };
@@ -60,8 +60,8 @@ pub async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
             ..CancellingJson::default()
         },
         Err(error) => {
-            let again = Url::new("/requests/new").with("right", "cancel");
-            return choices::which(context, &error, |id| again.clone().with("who", id)).await;
+            let again = Url::new("/requests/new").with_param("right", "cancel");
+            return choices::which(context, &error, |id| again.clone().with_param("who", id)).await;
         }
     };
     let card = own_details(context).await?;
@@ -162,8 +162,8 @@ async fn cancel(
         renews,
         ..ContractNotice::default()
     };
-    let rule = contracts::rule(&notice);
-    let instead = contracts::instead(&notice);
+    let rule = contracts::find_rule(&notice);
+    let instead = contracts::ways_without_letter(&notice);
     let is_paper = contracts::paper_ways(&notice).is_some();
 
     let peer = match company.peer.as_deref() {
@@ -199,8 +199,8 @@ async fn cancel(
     };
     let again = request_path(chosen.one("who"), "cancel");
     let again = again
-        .with_some("price", chosen.some("price"))
-        .with_some("draft", chosen.some("draft"));
+        .with_optional_param("price", chosen.some("price"))
+        .with_optional_param("draft", chosen.some("draft"));
     let title = say_text(msg!("letter-cancel-title", peer = &company.company));
 
     context.question(Tab::Companies, &title).show(html! {
@@ -318,8 +318,8 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
     if sent.one("do") == "ask" {
         let kept = ["who", "kind", "price", "draft", "number"].into_iter();
         let next = kept.fold(
-            Url::new("/requests/new").with("right", "cancel"),
-            |url, name| url.with_some(name, sent.some(name)),
+            Url::new("/requests/new").with_param("right", "cancel"),
+            |url, name| url.with_optional_param(name, sent.some(name)),
         );
         return Ok(go(next));
     }
@@ -327,7 +327,7 @@ pub async fn send(mut context: PageContext, sent: FormData) -> PageResult {
     match write(&context, &sent).await {
         Ok(made) => Ok(go(path(&made.request.request))),
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             form(&context, &sent).await
         }
     }

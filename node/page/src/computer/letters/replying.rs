@@ -16,7 +16,7 @@ use super::{below, load, mail, writing::by_email};
 use crate::{
     computer::files,
     framework::{
-        Choice, FormData, PageContext, PageResult, Tab, TextArea, bdi, go, late, parts::*,
+        Choice, FormData, PageContext, PageResult, Tab, TextArea, bdi, go, parts::*, warning_span,
     },
 };
 
@@ -56,7 +56,10 @@ pub async fn preview(
         match context
             .page
             .client()
-            .upload(UploadAttachment::new(safe_name(&name)), Body::whole(bytes))
+            .upload(
+                UploadAttachment::new(safe_name(&name)),
+                Body::from_bytes(bytes),
+            )
             .await
         {
             Ok(held) => draft.files.push(held.fingerprint),
@@ -67,7 +70,7 @@ pub async fn preview(
     let is_empty = draft.text.is_empty() && draft.files.is_empty();
     context.said = fault
         .or_else(|| is_empty.then(|| say_text("letter-own-empty")))
-        .map(late);
+        .map(warning_span);
     let is_ready = context.said.is_none();
     screen(context, &id, draft, is_ready).await
 }
@@ -100,14 +103,14 @@ pub async fn send(mut context: PageContext, id: String, sent: FormData) -> PageR
         }
         // The request's screen says what the first of two clicks did, or that the outcome is not
         // known.
-        Err(ClientError::Answered(error))
+        Err(ClientError::Rejected(error))
             if ["letter-nothing-to-send", "node-mail-outcome-unknown"]
                 .contains(&error.id.as_str()) =>
         {
             Ok(go(&home))
         }
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             screen(context, &id, draft, true).await
         }
     }
@@ -121,7 +124,7 @@ async fn download(context: &PageContext, id: &str, draft: ReplyDraft, format: &s
 
     let mut attached = Vec::new();
     for file in &shown.files {
-        let bytes = letters::original(context.page.client(), &file.fingerprint).await;
+        let bytes = letters::download_original(context.page.client(), &file.fingerprint).await;
         attached.push((
             file.name.clone(),
             bytes.map_err(|error| context.trouble(&error))?,
@@ -131,7 +134,7 @@ async fn download(context: &PageContext, id: &str, draft: ReplyDraft, format: &s
     Ok(letter_format::attachment(
         &format!("{id}.eml"),
         "message/rfc822",
-        letter_format::reply(&shown, &attached, None),
+        letter_format::render_reply(&shown, &attached, None),
     ))
 }
 
@@ -145,17 +148,17 @@ async fn screen(
     let view = load(&context, id).await?;
     let shown = match context.try_call(PreviewReply::new(id, draft.clone())).await {
         Ok(shown) => shown,
-        Err(error) if matches!(&error, ClientError::Answered(error) if error.id == "letter-own-guessed") =>
+        Err(error) if matches!(&error, ClientError::Rejected(error) if error.id == "letter-own-guessed") =>
         {
             let confirm = link_to(mail::correction(&view), "letter-own-confirm");
             return Ok(context.tell(
                 path(id),
-                html! { (late(context.refusal(&error)?)) " " (confirm) },
+                html! { (warning_span(context.refusal(&error)?)) " " (confirm) },
             ));
         }
         // The text stays in the form, and the files are chosen again.
         Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
+            context.said = Some(warning_span(context.refusal(&error)?));
             is_ready = false;
             let blank = ReplyDraft {
                 reply: draft.reply.clone(),
@@ -167,7 +170,7 @@ async fn screen(
         }
     };
     let peer = &view.proceeding.who;
-    let answered = view.proceeding.reply(&draft.reply);
+    let answered = view.proceeding.find_reply(&draft.reply);
     let title = say_text(if is_ready {
         "letter-own-check"
     } else {
@@ -248,7 +251,7 @@ fn ways(
     shown: &ReplyPreviewJson,
 ) -> Markup {
     let to = &shown.letter.email;
-    let missing = letter_format::missing(&shown.letter);
+    let missing = letter_format::unprintable_characters(&shown.letter);
     let by_hand = html! {
         @if !to.is_empty() { (by_email(&shown.letter, !shown.files.is_empty())) }
         div.actions {

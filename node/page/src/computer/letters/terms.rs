@@ -27,9 +27,9 @@ pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
     let company = companies::read(&context, who).await?.who;
     let file = |format| {
         Url::new("/terms/letter")
-            .with("who", who)
-            .with("terms", terms)
-            .with("format", format)
+            .with_param("who", who)
+            .with_param("terms", terms)
+            .with_param("format", format)
     };
     context.question(Tab::Companies, "terms-page").show(html! {
         (back("/terms", "terms-page"))

@@ -25,9 +25,9 @@ fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
     let letter = proceeding.steps[place].letter.clone().unwrap_or_default();
     letter_format::download(
         &letter,
-        &proceeding.stem(place),
+        &proceeding.file_stem(place),
         format,
-        &proceeding.enclosed(place),
+        &proceeding.enclosures(place),
     )
 }
 
@@ -71,7 +71,7 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
         }
     };
     let controls = html! {
-        @if view.standing.next == NextStep::Send && place == proceeding.newest() {
+        @if view.standing.next == NextStep::Send && place == proceeding.newest_letter_index() {
             @if let Some(outgoing) = sendable {
                 (mail::send_form(context, view, outgoing, &cautions(view, step)))
                 details.unprinted { (summary_line("letter-mail-yourself")) div.opened { (by_hand) } }
@@ -109,7 +109,7 @@ pub async fn preview(context: PageContext, id: String, sent: FormData) -> PageRe
         Some(view) if asked.what.is_letter() => view,
         _ => return Ok(nothing_there(context).await),
     };
-    let place = view.proceeding.newest();
+    let place = view.proceeding.newest_letter_index();
     if let Some(format) = sent.some("format") {
         return Ok(download(&view.proceeding, place, format));
     }
@@ -167,10 +167,10 @@ fn screen(
     let proceeding = &view.proceeding;
     let lang = lang();
     let step = &proceeding.steps[place];
-    let enclosed = proceeding.enclosed(place);
-    let title = wording::say(view, lang, title, step.on);
+    let enclosed = proceeding.enclosures(place);
+    let title = wording::sentence(view, lang, title, step.on);
     let letter = step.letter.clone().unwrap_or_default();
-    let missing = letter_format::missing(&letter);
+    let missing = letter_format::unprintable_characters(&letter);
     context.question(Tab::Companies, &title).response(html! {
         @if view.standing.state == RequestState::Draft { (way_back(view)) }
         @else { (back(path(&proceeding.request), "letter-back")) }
@@ -181,9 +181,9 @@ fn screen(
                 p.late { (wording::title(view, lang)) "." }
             }
             @let lead = if step.what == StepKind::Complaint { "letter-complaint-lead" } else { "letter-lead" };
-            p { (wording::say(view, lang, lead, step.on)) }
+            p { (wording::sentence(view, lang, lead, step.on)) }
         }
-        @if place == proceeding.newest() { (mail::mishap(context, view)) }
+        @if place == proceeding.newest_letter_index() { (mail::mishap(context, view)) }
         @if view.standing.state == RequestState::Draft { (mail::replies(context, view)) }
         (letter_format::markup(&letter))
         p.soft.unprinted { (wording::law_note(view, lang)) }
@@ -227,7 +227,7 @@ fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
         ways.reverse();
     }
 
-    let paper = standing::paper_ways(&view.proceeding, view.proceeding.newest());
+    let paper = standing::paper_ways(&view.proceeding, view.proceeding.newest_letter_index());
     if let Some(paper) = paper {
         ways = paper
             .iter()
@@ -307,9 +307,9 @@ pub async fn sending(context: PageContext, id: String, sent: FormData) -> PageRe
     let view = load(&context, &id).await?;
     let proceeding = &view.proceeding;
     let home = path(&id);
-    let place = proceeding.newest();
+    let place = proceeding.newest_letter_index();
     let step = &proceeding.steps[place];
-    let before = proceeding.sent(place);
+    let before = proceeding.sent_step(place);
     let by = step_of(&id, &sent)
         .by
         .or(before.and_then(|step| step.by))
@@ -346,7 +346,7 @@ pub async fn sending(context: PageContext, id: String, sent: FormData) -> PageRe
                     p { a href=(step.web) target="_blank" rel="noreferrer" { (bdi(&step.web)) } }
                 }
             }
-            @if by == Medium::Email { (by_email(&letter, !proceeding.enclosed(place).is_empty())) }
+            @if by == Medium::Email { (by_email(&letter, !proceeding.enclosures(place).is_empty())) }
             @if is_printed && place == 0 && letter.from.len() < 3 {
                 p.note {
                     (say("letter-no-return")) " "
@@ -361,7 +361,7 @@ pub async fn sending(context: PageContext, id: String, sent: FormData) -> PageRe
             (hidden_field("by", by.word()))
             (Field::date("on", "letter-sent-on", &on))
             @if by == Medium::Post || before.is_some() {
-                @let hint = wording::say(&view, lang(), "letter-came-on-hint", step.on);
+                @let hint = wording::sentence(&view, lang(), "letter-came-on-hint", step.on);
                 (Field::date("received", hinted("letter-came-on", hint.render()), &received))
             }
             div.actions {

@@ -2,7 +2,7 @@
 
 use allod_api::{OWN, PAYMENT_PREFIX, PaymentJson, PaymentsTotalJson, Text};
 use allod_finance::sums::Flow;
-use allod_messages::insights::figures::{counted, group_name};
+use allod_messages::insights::figures::{count_text, group_name};
 use maud::{Markup, Render, html};
 
 use crate::{
@@ -41,7 +41,7 @@ pub fn table(
                 @for total in totals {
                     tr {
                         th scope="row" colspan="3" {
-                            (msg!("payments-total", lines = counted(&locale(), total)))
+                            (msg!("payments-total", lines = count_text(&locale(), total)))
                         }
                         td.number { (money(&total.amount, &total.currency)) }
                     }
@@ -82,7 +82,7 @@ fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
     let back = context.here.to_string();
     let category = payment.category.as_str();
     let name = group_name(&locale(), category);
-    let is_spent = Flow::of(category) == Flow::Spending;
+    let is_spent = Flow::for_category(category) == Flow::Spending;
     match &payment.payee {
         _ if category.is_empty() => say("payments-in-no-sum"),
         payee if payment.credit => {

@@ -17,7 +17,7 @@ use crate::{
         offer_file::{Criterion, OfferFile, Price, Rate},
         offer_form::typed_price,
     },
-    framework::{FormData, ask_form, parts::*, time},
+    framework::{FormData, ask_form, parts::*, timestamp_of},
 };
 
 /// The answers that the form can bound. Those about electricity come last.
@@ -40,7 +40,7 @@ pub fn bounded(category: Category) -> &'static [ComputedAnswer] {
 
 /// The name of the form's control for one bound of an answer.
 pub fn bound_name(answer: ComputedAnswer, bound: &str) -> String {
-    format!("{}-{bound}", answers::key(answer))
+    format!("{}-{bound}", answers::id_suffix(answer))
 }
 
 /// The parts of a file that the form does not show.
@@ -113,7 +113,10 @@ pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile
             ..energy
         },
         requires: chain!(sent.has("adult").then(adult), bounds, rest.requires).collect(),
-        facts: facts::of(category).iter().filter_map(fact).collect(),
+        facts: facts::for_category(category)
+            .iter()
+            .filter_map(fact)
+            .collect(),
         asks: ticked
             .flat_map(|(_, selectors)| selectors)
             .chain(rest.asks)
@@ -146,8 +149,8 @@ fn rate(text: &str) -> String {
 
 /// The form as it is filled in for this file, and what it leaves out.
 pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
-    let number = |text: &str| buying::figure(lang(), text);
-    let last_day = time(file.valid.as_text()).and_then(|until| locale().local_date(until));
+    let number = |text: &str| buying::format_number(lang(), text);
+    let last_day = timestamp_of(file.valid.as_text()).and_then(|until| locale().local_date(until));
     let mut form = FormData::of(&[
         ("name", file.name.as_text()),
         ("purpose", file.purpose.as_text()),
@@ -195,7 +198,7 @@ pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
         form.push("price-zone", price.zone.as_text());
     }
 
-    for fact in facts::of(category) {
+    for fact in facts::for_category(category) {
         let Some(value) = file.facts.get(&fact.name) else {
             continue;
         };
@@ -264,7 +267,13 @@ mod tests {
             (json!([night, weekend]), false),
         ] {
             for locale in Lang::iter().map(Locale::new) {
-                let price = json!({ "currency": "EUR", "once": "1200.500", "kwh": "0.27", "zone": "UTC", "rates": rates });
+                let price = json!({
+                    "currency": "EUR",
+                    "once": "1200.500",
+                    "kwh": "0.27",
+                    "zone": "UTC",
+                    "rates": rates
+                });
                 let written = json!({
                     "name": "Night", "category": "energy", "areas": ["FR-69", "BE"], "price": price, "keeps": "90d",
                     "valid": locale.day_ahead(9).to_string(), "facts": { "binding_months": 12, "exit_fee": "9.90" },

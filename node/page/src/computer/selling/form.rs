@@ -44,7 +44,7 @@ pub fn mistake(control: &str, fault: &str) -> Mistake {
 /// Words the route's refusal.
 pub fn refused(context: &PageContext, error: &ClientError) -> Result<Mistake, PageError> {
     match error {
-        ClientError::Answered(error) if error.id == "node-bad-offer" => {
+        ClientError::Rejected(error) if error.id == "node-bad-offer" => {
             let member = error.fact("member").split('[').next().unwrap_or_default();
             Ok(mistake(&member.replace('.', "-"), error.fact("fault")))
         }
@@ -163,7 +163,7 @@ impl Form<'_> {
         let answers = answers.map(|(value, id)| (value, say_text(id)));
         html! {
             (aside("offers-form-facts-how"))
-            @for fact in facts::of(self.category) {
+            @for fact in facts::for_category(self.category) {
                 @let name = format!("facts-{}", fact.name);
                 @let label = fact.label(lang()).render();
                 @match fact.of {
@@ -184,7 +184,7 @@ impl Form<'_> {
                 fieldset.tight {
                     legend.label {
                         (answers::label(lang(), *answer)) " "
-                        span.hint { (say(format!("offers-unit-{}", answers::key(*answer)))) }
+                        span.hint { (say(format!("offers-unit-{}", answers::id_suffix(*answer)))) }
                     }
                     div.filters {
                         (self.input(&bound_name(*answer, "min"), "decimal", "offers-form-min"))
@@ -245,7 +245,7 @@ pub fn span(typed: &str) -> String {
         .find(|(seconds, _)| span.as_secs().is_multiple_of(*seconds))
     {
         Some((seconds, id)) => say_text(msg!(id, count = span.as_secs() / seconds)),
-        None => time_text::show_duration(span, lang()),
+        None => time_text::format_duration(span, lang()),
     }
 }
 

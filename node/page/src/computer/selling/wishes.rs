@@ -29,13 +29,13 @@ use crate::{
 const FILTERS: [&str; 3] = ["category", "area", "from"];
 
 fn here(wish: &str) -> Url {
-    Url::new(WISHES).part(wish)
+    Url::new(WISHES).segment(wish)
 }
 
 pub async fn list(context: PageContext, asked: FormData) -> PageResult {
     let selling = selling(&context).await?;
     let filtered = FILTERS.iter().fold(Url::new(WISHES), |url, name| {
-        url.with_some(name, asked.some(name))
+        url.with_optional_param(name, asked.some(name))
     });
     let [category, area, from] = FILTERS.map(|name| asked.some(name));
     let request = ListIntents::new()
@@ -116,7 +116,7 @@ fn until(wish: &IntentJson) -> Markup {
 
 fn row(wish: &IntentJson) -> Markup {
     let told = Vec::from_iter(
-        wording::tells(lang(), wish)
+        wording::shared_answers(lang(), wish)
             .into_iter()
             .map(|(_, value)| value),
     );
@@ -141,7 +141,7 @@ async fn open(context: &PageContext, id: &str) -> Result<(IntentJson, Category),
             let category = Category::parse(&wish.category).unwrap_or(Category::Other);
             Ok((wish, category))
         }
-        Err(ClientError::Answered(error))
+        Err(ClientError::Rejected(error))
             if matches!(error.code.as_str(), "expired" | "not_found") =>
         {
             Err(context.tell(WISHES, failed("offers-wish-gone")).into())
@@ -218,7 +218,7 @@ fn details(wish: &IntentJson) -> Markup {
             dl.record {
                 (detail("offers-column-from", wish.who.as_ref().map_or_else(|| say("offers-wish-of-stranger"), link)))
                 @if let Some(says) = &wish.says { (detail("offers-column-says", quoted(says))) }
-                @for (label, value) in wording::tells(lang(), wish) { (detail(label.render(), bdi(&value))) }
+                @for (label, value) in wording::shared_answers(lang(), wish) { (detail(label.render(), bdi(&value))) }
             }
             @if !wish.tells.is_empty() { (aside("offers-wish-unproven")) }
         }
@@ -243,7 +243,7 @@ fn terms_choice(wish: &IntentJson, sent: &FormData, id: &str) -> Markup {
 
 fn reusing(context: &PageContext, wish: &IntentJson, fitting: &[&OwnOfferJson]) -> Markup {
     html! {
-        form.part #reuse method="post" action=(context.to(here(&wish.intent).word("reuse"))) {
+        form.part #reuse method="post" action=(context.to(here(&wish.intent).literal_segment("reuse"))) {
             fieldset {
                 (legend("offers-reuse-title"))
                 @for offer in fitting {

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson};
-use allod_app::server::{Api, Reply, rows::fingerprint};
-use allod_finance::corrections::{Change, Correction, Corrections, Said};
+use allod_app::server::{Api, Reply, rows::short_digest};
+use allod_finance::corrections::{Change, CorrectedCompany, Correction, Corrections};
 use allod_formats::import::{
-    mail::{Sender, key},
-    record_name,
+    derive_record_id,
+    mail::{Sender, name_key},
 };
 use allod_protocol::{
     model::value::Value,
@@ -27,7 +27,7 @@ pub struct Entry {
     /// Its name without the person's renames. Records are written under it, so that undoing a
     /// rename loses none.
     pub(super) first_name: String,
-    /// Every name under which notes, mail and payments know it, as [`key`] makes them.
+    /// Every name under which notes, mail and payments know it, as [`name_key`] makes them.
     pub keys: Vec<String>,
     /// Several only after a merge. Those that are connected come first.
     pub peers: Vec<PeerView>,
@@ -39,7 +39,7 @@ pub struct Entry {
     pub paid: Option<PaidJson>,
     pub guess: PayeeGuessJson,
     /// Set if the person renamed or merged it.
-    pub(super) joined: Option<Said>,
+    pub(super) joined: Option<CorrectedCompany>,
     /// The newest first.
     pub corrections: Vec<Correction>,
     /// The ids of the other entries that its name fits.
@@ -58,7 +58,7 @@ pub struct Entry {
 impl Entry {
     pub fn named(name: &str) -> Self {
         Self {
-            keys: vec![key(name)],
+            keys: vec![name_key(name)],
             ..Self::called(name)
         }
     }
@@ -104,8 +104,8 @@ impl Entry {
             .cloned()
             .chain(self.peer_ids())
             .collect_vec();
-        self.corrections = corrections.made_about(ids.iter().map(String::as_str));
-        let all = || ids.iter().filter_map(|id| corrections.about(id));
+        self.corrections = corrections.history_of(ids.iter().map(String::as_str));
+        let all = || ids.iter().filter_map(|id| corrections.find(id));
         self.is_aside |= !self.is_connected() && all().any(|said| said.is_removed);
         self.is_listed &= !self.is_aside;
         if let Some(category) = all().find_map(|said| said.category) {
@@ -129,7 +129,10 @@ impl Entry {
             )
         });
         self.typed.sort_by_cached_key(|typed| {
-            place(&said.keys, key(&typed.text("name").unwrap_or_default()))
+            place(
+                &said.keys,
+                name_key(&typed.text("name").unwrap_or_default()),
+            )
         });
         if let Some(peer) = self.peers.first()
             && self.keys.is_empty()
@@ -159,9 +162,9 @@ impl Entry {
 
         Correction {
             id: String::new(),
-            at: None,
+            made_at: None,
             name,
-            called: self.name.clone(),
+            displayed_name: self.name.clone(),
             keys,
             peers,
             change,
@@ -211,7 +214,7 @@ impl Entry {
 
     /// The names of the entries that the person merged, if any.
     pub fn parts(&self) -> &[String] {
-        self.joined.as_ref().map_or(&[], |said| &said.parts)
+        self.joined.as_ref().map_or(&[], |said| &said.merged_names)
     }
 
     /// Returns the peer that gets its requests. A forgotten peer is skipped if the person confirmed
@@ -323,11 +326,11 @@ pub async fn undo(api: &Api, correction: &Correction) -> Reply<()> {
 }
 
 fn record(name: &str, ending: &str) -> String {
-    let mut id = record_name(name);
-    let key = key(name);
+    let mut id = derive_record_id(name);
+    let key = name_key(name);
     // A long name is cut short in an id, and another one may begin the same way.
-    if self::key(&id) != key {
-        id = format!("{id}-{:x}", fingerprint(key.as_bytes()));
+    if self::name_key(&id) != key {
+        id = format!("{id}-{:x}", short_digest(key.as_bytes()));
     }
     format!("company/{id}{ending}")
 }

@@ -14,13 +14,13 @@ pub const CURRENT_FOR: Duration = Duration::from_secs(3);
 
 /// One poll of the shared rows' versions.
 #[derive(Clone, Copy, Debug)]
-pub struct Look {
+pub struct CompanyPoll {
     /// The [`crate::postgres::ShardRow::company_version`] that it found.
     pub version: i64,
     pub(super) began: DualInstant,
 }
 
-impl Look {
+impl CompanyPoll {
     /// The time since it began.
     #[must_use]
     pub fn age(&self) -> Duration {
@@ -31,22 +31,22 @@ impl Look {
 impl Shard {
     /// The last poll that the database answered. It does not wait.
     #[must_use]
-    pub fn last_look(&self) -> Option<Look> {
-        self.known().last_look
+    pub fn last_poll(&self) -> Option<CompanyPoll> {
+        self.status().last_poll
     }
 
     /// Records that this writer has adopted all that a poll found, and announces that to the
     /// others. It does not wait.
-    pub fn caught_up(&self, poll: Look) {
-        self.known().adopted = Some(poll);
-        self.tell(|notice| notice.company_version = poll.version);
+    pub fn mark_adopted(&self, poll: CompanyPoll) {
+        self.status().adopted = Some(poll);
+        self.update_notice(|notice| notice.company_version = poll.version);
     }
 
     /// Whether this writer may let in a key or speak to a customer, as far as the shared rows go.
     /// It does not wait.
     #[must_use]
     pub fn is_current(&self) -> bool {
-        self.known()
+        self.status()
             .adopted
             .is_some_and(|poll| poll.age() < CURRENT_FOR)
     }

@@ -14,7 +14,7 @@ use std::{
     time::Duration,
 };
 
-use allod_core::lease::Ended;
+use allod_core::lease::ShardEnd;
 use allod_crypto::Zeroizing;
 use allod_platform::rng;
 use allod_protocol::step::store::{Batch, Row};
@@ -22,12 +22,12 @@ use rand_core::Rng;
 
 use super::{Shard, lock};
 use crate::postgres::{
-    database::{DatabaseError, ShardRow, State, beyond_all_positions},
+    database::{DatabaseError, ShardRow, ShardState, unreached_position},
     dual_instant::DualInstant,
     fetched::{Fetch, Ranges},
     schema,
     session::{Parameters, Session},
-    target::Target,
+    target::DatabaseTarget,
 };
 
 /// The pause before a statement is sent for the third time, and each time after that.
@@ -45,7 +45,7 @@ pub(super) struct Writer {
 }
 
 impl Writer {
-    pub(super) fn new(target: &Target) -> Self {
+    pub(super) fn new(target: &DatabaseTarget) -> Self {
         let mut random = [0; 16];
         rng().fill_bytes(&mut random);
         let hex = format!("{:032x}", u128::from_be_bytes(random));
@@ -72,11 +72,11 @@ impl Writer {
 pub struct Change<'a> {
     batch: Option<&'a Batch>,
     vault: Option<&'a [u8]>,
-    state: Option<State>,
+    state: Option<ShardState>,
 }
 
 impl<'a> Change<'a> {
-    pub fn of(batch: &'a Batch) -> Self {
+    pub fn from_batch(batch: &'a Batch) -> Self {
         Self {
             batch: Some(batch),
             ..Self::default()
@@ -85,13 +85,13 @@ impl<'a> Change<'a> {
 }
 
 /// Rows of a range in key order, and the nearest keys outside it.
-pub struct Found {
+pub struct RangeRows {
     pub rows: Vec<Row>,
     pub before: Option<Vec<u8>>,
     pub after: Option<Vec<u8>>,
 }
 
-impl Found {
+impl RangeRows {
     /// Reads the answer to [`schema::READ`].
     fn from_answer(answer: &tokio_postgres::Row) -> Result<Self, tokio_postgres::Error> {
         let keys: Option<Vec<Vec<u8>>> = answer.try_get(0)?;
@@ -111,32 +111,32 @@ impl Found {
 
 impl Shard {
     /// Takes over a shard that nobody serves, to fill or to restore it. Returns its vault, or
-    /// `None` if it is [`State::Ready`] or somebody else was quicker. Nobody serves it until
-    /// [`Shard::declare_ready`].
+    /// `None` if it is [`ShardState::Ready`] or somebody else was quicker. Nobody serves it until
+    /// [`Shard::mark_ready`].
     ///
     /// A restore moves the position beyond all earlier ones, so every home accepts the shard
     /// afterwards.
-    pub fn seize(&self, row: &ShardRow) -> Result<Option<Zeroizing<Vec<u8>>>, Ended> {
-        let next = row.position.max(self.known().marks.position(self.number)) + 1;
+    pub fn seize(&self, row: &ShardRow) -> Result<Option<Zeroizing<Vec<u8>>>, ShardEnd> {
+        let next = row.position.max(self.status().marks.position(self.number)) + 1;
         match row.state {
-            State::Ready => Ok(None),
-            State::Filling => self.take_over(row, row.position + 1, State::Filling),
-            State::WentBack | State::Restoring => {
-                self.take_over(row, next.max(beyond_all_positions()), State::Restoring)
+            ShardState::Ready => Ok(None),
+            ShardState::Filling => self.take_over(row, row.position + 1, ShardState::Filling),
+            ShardState::WentBack | ShardState::Restoring => {
+                self.take_over(row, next.max(unreached_position()), ShardState::Restoring)
             }
         }
     }
 
     /// Ends the filling or the restore, durably.
-    pub fn declare_ready(&self) -> Result<(), Ended> {
+    pub fn mark_ready(&self) -> Result<(), ShardEnd> {
         self.commit(&Change {
-            state: Some(State::Ready),
+            state: Some(ShardState::Ready),
             ..Change::default()
         })
     }
 
     /// Replaces the vault, durably.
-    pub fn replace_vault(&self, vault: &[u8]) -> Result<(), Ended> {
+    pub fn replace_vault(&self, vault: &[u8]) -> Result<(), ShardEnd> {
         self.commit(&Change {
             vault: Some(vault),
             ..Change::default()
@@ -144,7 +144,7 @@ impl Shard {
     }
 
     /// Returns when this node holds the lease. It waits through a fail-over of the database.
-    pub fn confirm_lease(&self) -> Result<(), Ended> {
+    pub fn confirm_lease(&self) -> Result<(), ShardEnd> {
         while !self.holds_lease() {
             self.commit(&Change::default())?;
         }
@@ -156,7 +156,7 @@ impl Shard {
     pub fn release(&self) {
         self.give_up();
         let was_writer = self.is_writer();
-        self.end(Ended::Stopped);
+        self.end(ShardEnd::Stopped);
         if was_writer {
             let Writer { session, id, .. } = &mut *lock(&self.writer);
             let _ = session.query(schema::RELEASE, &[&i32::from(self.number), id]);
@@ -169,8 +169,8 @@ impl Shard {
         &self,
         row: &ShardRow,
         next: i64,
-        state: State,
-    ) -> Result<Option<Zeroizing<Vec<u8>>>, Ended> {
+        state: ShardState,
+    ) -> Result<Option<Zeroizing<Vec<u8>>>, ShardEnd> {
         let Writer {
             session,
             id,
@@ -187,35 +187,35 @@ impl Shard {
         ];
 
         let began = DualInstant::now();
-        let rows = self.send(session, schema::TAKE_OVER, parameters)?;
+        let rows = self.send_with_retries(session, schema::TAKE_OVER, parameters)?;
         let Some(taken) = rows.first() else {
             return Ok(None);
         };
 
         let vault = self
             .database
-            .opened("vault", self.number, taken)
-            .map_err(|_| self.end(Ended::Damaged("vault")))?;
+            .open_column("vault", self.number, taken)
+            .map_err(|_| self.end(ShardEnd::Damaged("vault")))?;
         *position = next;
 
-        let mut known = self.known();
+        let mut known = self.status();
         known.marks.set_writer(id);
         known.marks.raise(self.number, next);
-        known.renewed = Some(began);
+        known.renewed_at = Some(began);
         Ok(Some(vault))
     }
 
     /// Commits an empty batch if nothing else was committed for almost a heartbeat, or if the
     /// notice has changed.
-    pub(super) fn beat(&self) {
-        let is_due = |age| age >= self.pace.heartbeat * 3 / 4 || !self.known().is_notice_sent;
+    pub(super) fn send_heartbeat(&self) {
+        let is_due = |age| age >= self.pace.heartbeat * 3 / 4 || !self.status().is_notice_sent;
         if self.unconfirmed_for().is_some_and(is_due) {
             let _ = self.commit(&Change::default());
         }
     }
 
     /// Commits a change at the next position, and renews the lease.
-    pub(in crate::postgres) fn commit(&self, change: &Change<'_>) -> Result<(), Ended> {
+    pub(in crate::postgres) fn commit(&self, change: &Change<'_>) -> Result<(), ShardEnd> {
         let mut keys = Vec::new();
         let mut values = Vec::new();
         let mut deleted = Vec::new();
@@ -230,7 +230,7 @@ impl Shard {
         }
 
         let vault = change.vault.map(|vault| self.seal_column("vault", vault));
-        let state = change.state.map(State::as_str);
+        let state = change.state.map(ShardState::as_str);
         let writer = &mut *lock(&self.writer);
         let notice = self.take_unsent_notice();
         let shard = i32::from(self.number);
@@ -250,16 +250,18 @@ impl Shard {
         )?;
 
         writer.position = next;
-        self.calls.commits.fetch_add(1, Ordering::Relaxed);
-        let mut known = self.known();
+        self.statement_counts
+            .commits
+            .fetch_add(1, Ordering::Relaxed);
+        let mut known = self.status();
         known.marks.raise(self.number, next);
-        known.renewed = Some(began);
+        known.renewed_at = Some(began);
         Ok(())
     }
 
     /// The sealed notice, if it has changed since the last commit.
     fn take_unsent_notice(&self) -> Option<Vec<u8>> {
-        let mut known = self.known();
+        let mut known = self.status();
         if known.is_notice_sent {
             return None;
         }
@@ -281,9 +283,9 @@ impl Shard {
         start: &[u8],
         end: &[u8],
         limit: usize,
-    ) -> Result<Found, Ended> {
+    ) -> Result<RangeRows, ShardEnd> {
         let answer = self.query_range(schema::READ, start, end, limit)?;
-        Found::from_answer(&answer).map_err(|_| self.end(Ended::Damaged("table")))
+        RangeRows::from_answer(&answer).map_err(|_| self.end(ShardEnd::Damaged("table")))
     }
 
     /// How many rows lie from `start` to before `end`. It stops at `limit`.
@@ -292,13 +294,13 @@ impl Shard {
         start: &[u8],
         end: &[u8],
         limit: usize,
-    ) -> Result<usize, Ended> {
+    ) -> Result<usize, ShardEnd> {
         let answer = self.query_range(schema::COUNT_RANGE, start, end, limit)?;
         let count = answer
             .try_get::<_, i64>(0)
             .ok()
             .and_then(|count| usize::try_from(count).ok());
-        count.ok_or_else(|| self.end(Ended::Damaged("table")))
+        count.ok_or_else(|| self.end(ShardEnd::Damaged("table")))
     }
 
     /// Sends [`schema::READ`] or [`schema::COUNT_RANGE`], which take the same parameters.
@@ -308,7 +310,7 @@ impl Shard {
         start: &[u8],
         end: &[u8],
         limit: usize,
-    ) -> Result<tokio_postgres::Row, Ended> {
+    ) -> Result<tokio_postgres::Row, ShardEnd> {
         let Writer {
             session,
             id,
@@ -319,21 +321,21 @@ impl Shard {
         let parameters: Parameters<'_> = &[&shard, id, position, &start, &end, &limit];
 
         let answer = self.send_fenced(session, (id, *position), sql, parameters)?;
-        self.calls.reads.fetch_add(1, Ordering::Relaxed);
+        self.statement_counts.reads.fetch_add(1, Ordering::Relaxed);
         Ok(answer)
     }
 
     /// The first few rows of each range.
-    pub(in crate::postgres) fn read_ranges(&self, ranges: &Ranges) -> Result<Fetch, Ended> {
+    pub(in crate::postgres) fn read_ranges(&self, ranges: &Ranges) -> Result<Fetch, ShardEnd> {
         let Writer {
             session,
             id,
             position,
         } = &mut *lock(&self.writer);
-        let row = self.with_ranges(ranges, id, *position..=*position, |parameters| {
+        let row = self.with_range_parameters(ranges, id, *position..=*position, |parameters| {
             self.send_fenced(session, (id, *position), schema::READ_RANGES, parameters)
         })?;
-        Fetch::new(ranges, &row).map_err(|_| self.end(Ended::Damaged("table")))
+        Fetch::new(ranges, &row).map_err(|_| self.end(ShardEnd::Damaged("table")))
     }
 
     /// Like [`Self::read_ranges`], but on another thread and connection. It tries once, and the
@@ -354,10 +356,10 @@ impl Shard {
 
         let read = move || {
             // Threads must not pile up behind a connection that hangs.
-            let mut session = shard.looking.try_lock().ok()?;
+            let mut session = shard.poll_session.try_lock().ok()?;
             let send = |parameters: Parameters<'_>| session.query(schema::READ_RANGES, parameters);
             let row = shard
-                .with_ranges(&ranges, &id, position..=i64::MAX, send)
+                .with_range_parameters(&ranges, &id, position..=i64::MAX, send)
                 .ok()?
                 .pop()?;
             drop(session);
@@ -371,7 +373,7 @@ impl Shard {
     }
 
     /// Calls `send` with the parameters of [`schema::READ_RANGES`].
-    fn with_ranges<T>(
+    fn with_range_parameters<T>(
         &self,
         ranges: &Ranges,
         id: &str,
@@ -387,7 +389,7 @@ impl Shard {
             .map(|limit| i64::try_from(limit + 1).unwrap_or(i64::MAX))
             .collect();
         let value_max_bytes = i32::from(Fetch::VALUE_MAX_BYTES);
-        self.calls.reads.fetch_add(1, Ordering::Relaxed);
+        self.statement_counts.reads.fetch_add(1, Ordering::Relaxed);
 
         send(&[
             &shard,
@@ -408,9 +410,9 @@ impl Shard {
         (id, position): (&str, i64),
         sql: &'static str,
         parameters: Parameters<'_>,
-    ) -> Result<tokio_postgres::Row, Ended> {
+    ) -> Result<tokio_postgres::Row, ShardEnd> {
         loop {
-            if let Some(row) = self.send(session, sql, parameters)?.pop() {
+            if let Some(row) = self.send_with_retries(session, sql, parameters)?.pop() {
                 return Ok(row);
             }
 
@@ -418,17 +420,17 @@ impl Shard {
                 return Err(self.end(ended));
             }
             session.close();
-            self.pause()?;
+            self.pause_unless_given_up()?;
         }
     }
 
     /// Finds out why a statement of this writer returned no row. `None` means that it should be
     /// sent again.
-    fn explain_fence(&self, id: &str, position: i64) -> Option<Ended> {
-        let row = match self.look_at_own() {
+    fn explain_fence(&self, id: &str, position: i64) -> Option<ShardEnd> {
+        let row = match self.poll_own_shard() {
             Ok(Some((row, _))) => row,
-            Ok(None) => return Some(Ended::WentBack),
-            Err(DatabaseError::Damaged(column)) => return Some(Ended::Damaged(column)),
+            Ok(None) => return Some(ShardEnd::WentBack),
+            Err(DatabaseError::Damaged(column)) => return Some(ShardEnd::Damaged(column)),
             Err(_) => return None,
         };
 
@@ -437,18 +439,18 @@ impl Shard {
             return None;
         }
         match row.state {
-            State::WentBack | State::Restoring => Some(Ended::WentBack),
-            State::Ready | State::Filling => Some(Ended::Fenced),
+            ShardState::WentBack | ShardState::Restoring => Some(ShardEnd::WentBack),
+            ShardState::Ready | ShardState::Filling => Some(ShardEnd::Fenced),
         }
     }
 
     /// Sends a statement again and again, until the database answers or the node gives up.
-    fn send(
+    fn send_with_retries(
         &self,
         session: &mut Session,
         sql: &'static str,
         parameters: Parameters<'_>,
-    ) -> Result<Vec<tokio_postgres::Row>, Ended> {
+    ) -> Result<Vec<tokio_postgres::Row>, ShardEnd> {
         let mut is_retry = false;
         loop {
             self.require_not_ended()?;
@@ -460,12 +462,12 @@ impl Shard {
                     return Ok(rows);
                 }
                 Err(fault) if CORRUPTION_SQLSTATES.contains(&fault.sqlstate()) => {
-                    return Err(self.end(Ended::Damaged("table")));
+                    return Err(self.end(ShardEnd::Damaged("table")));
                 }
-                Err(_) if is_retry => self.pause()?,
+                Err(_) if is_retry => self.pause_unless_given_up()?,
                 Err(fault) => {
                     tracing::warn!(
-                        fault = fault.word(),
+                        fault = fault.kind(),
                         code = fault.sqlstate(),
                         "the store's database is waited for"
                     );
@@ -473,13 +475,15 @@ impl Shard {
             }
 
             is_retry = true;
-            self.calls.retries.fetch_add(1, Ordering::Relaxed);
+            self.statement_counts
+                .retries
+                .fetch_add(1, Ordering::Relaxed);
         }
     }
 
-    fn pause(&self) -> Result<(), Ended> {
+    fn pause_unless_given_up(&self) -> Result<(), ShardEnd> {
         if self.is_given_up.load(Ordering::SeqCst) {
-            return Err(self.end(Ended::Stopped));
+            return Err(self.end(ShardEnd::Stopped));
         }
         thread::sleep(RETRY_PAUSE);
         Ok(())

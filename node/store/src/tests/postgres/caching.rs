@@ -30,7 +30,7 @@ fn a_cached_row_an_absent_key_and_a_scanned_prefix_make_no_call() {
         )
     };
     assert_eq!(
-        (read(&store), shard.calls().reads.load(Relaxed)),
+        (read(&store), shard.statement_counts().reads.load(Relaxed)),
         ((true, false, 3), 3)
     );
     assert_eq!(read(&store), (true, false, 3));
@@ -46,7 +46,7 @@ fn a_cached_row_an_absent_key_and_a_scanned_prefix_make_no_call() {
         [true, false, true]
     );
     assert_eq!(store.scan(b"c", None, 10).unwrap(), []);
-    assert_eq!(shard.calls().reads.load(Relaxed), 3);
+    assert_eq!(shard.statement_counts().reads.load(Relaxed), 3);
 }
 
 #[test]
@@ -107,9 +107,9 @@ fn a_cache_that_keeps_dropping_rows_agrees_with_a_map_and_with_no_other_shard() 
 
     // Of about 4,600 reads, many were answered by the cache and many were not.
     assert!(
-        (500..4_000).contains(&shard.calls().reads.load(Relaxed)),
+        (500..4_000).contains(&shard.statement_counts().reads.load(Relaxed)),
         "{:?}",
-        shard.calls().reads
+        shard.statement_counts().reads
     );
     assert!(
         other

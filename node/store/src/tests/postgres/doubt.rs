@@ -6,7 +6,7 @@ use std::{
     time::Instant,
 };
 
-use allod_core::lease::Ended;
+use allod_core::lease::ShardEnd;
 use allod_protocol::step::store::{Batch, Store, StoreFault, View};
 
 use super::{
@@ -35,7 +35,7 @@ fn in_doubt(site: &Site, cut: Cut) -> (Proxy, Arc<Shard>, JoinHandle<Result<(), 
     proxy.cut(cut);
     let commit = commit_aside(&shard, put(b"a", MARK));
     until("a second attempt", || {
-        shard.calls().retries.load(Relaxed) >= 2
+        shard.statement_counts().retries.load(Relaxed) >= 2
     });
     (proxy, shard, commit)
 }
@@ -47,7 +47,9 @@ fn a_commit_that_was_cut_off_is_sent_again_and_its_lease_counts_from_the_first_a
         let (proxy, shard, commit) = in_doubt(&site, cut);
         let first_was_sent = Instant::now();
         let position = site.position();
-        until("more attempts", || shard.calls().retries.load(Relaxed) >= 4);
+        until("more attempts", || {
+            shard.statement_counts().retries.load(Relaxed) >= 4
+        });
         assert_eq!(
             (site.sql.run(ROWS).as_str(), commit.is_finished()),
             (rows, false),
@@ -71,17 +73,20 @@ fn a_commit_that_was_cut_off_is_sent_again_and_its_lease_counts_from_the_first_a
 
 #[test]
 fn a_commit_in_doubt_fails_after_a_takeover_or_when_the_node_stops() {
-    for ended in [Ended::Fenced, Ended::Stopped] {
+    for ended in [ShardEnd::Fenced, ShardEnd::Stopped] {
         let site = Site::new();
         let (proxy, shard, commit) = in_doubt(&site, Cut::After);
-        if ended == Ended::Fenced {
+        if ended == ShardEnd::Fenced {
             site.writer();
             proxy.set_down(false);
         } else {
             shard.give_up();
         }
         assert_eq!(commit.join().unwrap(), Err(ended.clone().into()));
-        assert_eq!((shard.ended(), shard.holds_lease()), (Some(ended), false));
+        assert_eq!(
+            (shard.end_reason(), shard.holds_lease()),
+            (Some(ended), false)
+        );
     }
 }
 
@@ -151,7 +156,7 @@ fn a_commit_that_is_cancelled_while_it_waits_for_a_replica_is_not_acknowledged()
         !waiting().is_empty()
     });
     let first = waiting();
-    let confirmed = shard.calls().commits.load(Relaxed);
+    let confirmed = shard.statement_counts().commits.load(Relaxed);
     site.sql.run(&format!("SELECT pg_cancel_backend({first})"));
     until("the second attempt", || {
         commit.is_finished() || ![first.as_str(), ""].contains(&waiting().as_str())
@@ -160,13 +165,16 @@ fn a_commit_that_is_cancelled_while_it_waits_for_a_replica_is_not_acknowledged()
     // The leader has it, and everybody can read it there.
     assert_eq!(site.sql.run(ROWS), number.to_string());
     assert_eq!(
-        (commit.is_finished(), shard.calls().commits.load(Relaxed)),
+        (
+            commit.is_finished(),
+            shard.statement_counts().commits.load(Relaxed)
+        ),
         (false, confirmed)
     );
     assert!(
         site.database
-            .replicas()
-            .is_ok_and(|replicas| replicas.is_waited_for && replicas.following == 0)
+            .load_replicas()
+            .is_ok_and(|replicas| replicas.has_synchronous_standbys && replicas.following == 0)
     );
     wait_for("");
     commit.join().unwrap().unwrap();

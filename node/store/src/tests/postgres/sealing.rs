@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use allod_core::lease::Ended;
+use allod_core::lease::ShardEnd;
 
 use super::{PATIENT, Site, secret, server::Server, target};
-use crate::postgres::{Database, DatabaseError, Notice, Secret};
+use crate::postgres::{Database, DatabaseError, Secret, ShardNotice};
 
 #[test]
 fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
@@ -21,7 +21,7 @@ fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
     };
     assert_eq!(refusals(secret), None);
     assert_eq!(
-        refusals(|| Secret::of(&[8; 32]).unwrap()),
+        refusals(|| Secret::from_file_content(&[8; 32]).unwrap()),
         Some(DatabaseError::WrongSecret)
     );
     site.sql.run("UPDATE allod_store.format SET version = 99");
@@ -53,7 +53,7 @@ fn a_new_secret_opens_all_that_the_old_one_did_and_is_refused_while_a_shard_is_s
             .put_company_row("code/1", 1, b"second")
             .unwrap()
     );
-    let new = || Secret::of(&[8; 32]).unwrap();
+    let new = || Secret::from_file_content(&[8; 32]).unwrap();
     let open = |secret| Database::open(target(site.port, &site.name), secret);
 
     let writer = site.writer();
@@ -64,13 +64,13 @@ fn a_new_secret_opens_all_that_the_old_one_did_and_is_refused_while_a_shard_is_s
     assert_eq!(site.database.replace_secret(&new()), Ok(true));
     assert_eq!(open(secret()).err(), Some(DatabaseError::WrongSecret));
     assert_eq!(
-        site.database.vault(1).err(),
+        site.database.load_vault(1).err(),
         Some(DatabaseError::Damaged("vault"))
     );
     let database = open(new()).unwrap();
-    assert_eq!(**database.vault(1).unwrap(), *super::VAULT);
-    assert_eq!(**database.settings(0).unwrap(), *b"the settings");
-    let rows = database.company_rows(&BTreeMap::new()).unwrap();
+    assert_eq!(**database.load_vault(1).unwrap(), *super::VAULT);
+    assert_eq!(**database.load_settings(0).unwrap(), *b"the settings");
+    let rows = database.load_company_rows(&BTreeMap::new()).unwrap();
     assert_eq!(
         (rows.len(), rows[0].version, &rows[0].value[..]),
         (1, 2, &b"second"[..])
@@ -81,7 +81,7 @@ fn a_new_secret_opens_all_that_the_old_one_did_and_is_refused_while_a_shard_is_s
 #[test]
 fn a_secret_is_the_same_with_a_line_end_and_a_short_one_is_none() {
     let key = |content: &str| {
-        Secret::of(content.as_bytes()).map(|secret| *secret.derive("test").expose())
+        Secret::from_file_content(content.as_bytes()).map(|secret| *secret.derive("test").expose())
     };
     let text = "0123456789abcdef".repeat(4);
     assert_eq!(key(&format!("{text}\r\n")).unwrap(), key(&text).unwrap());
@@ -94,28 +94,28 @@ fn a_sealed_column_opens_in_no_other_row_or_column() {
     let site = Site::new();
     site.add_shard(1);
     let writer = site.writer();
-    writer.tell(|notice| notice.gateway = Some("https://shard-0".to_owned()));
+    writer.update_notice(|notice| notice.gateway = Some("https://shard-0".to_owned()));
     writer.replace_vault(b"of shard 0").unwrap();
     writer.release();
     site.sql.run(
         "UPDATE allod_store.shard s SET notice = o.notice, vault = o.vault FROM allod_store.shard o WHERE o.shard = 0",
     );
-    let shards = site.database.shards().unwrap();
+    let shards = site.database.load_shards().unwrap();
     assert_eq!(
         (shards[0].notice.gateway.as_deref(), &shards[1].notice),
-        (Some("https://shard-0"), &Notice::default())
+        (Some("https://shard-0"), &ShardNotice::default())
     );
-    assert_eq!(**site.database.vault(0).unwrap(), *b"of shard 0");
+    assert_eq!(**site.database.load_vault(0).unwrap(), *b"of shard 0");
     assert_eq!(
-        site.database.vault(1).err(),
+        site.database.load_vault(1).err(),
         Some(DatabaseError::Damaged("vault"))
     );
 
     site.sql
         .run("UPDATE allod_store.shard SET vault = settings");
     assert_eq!(
-        site.node(PATIENT).watch().err(),
-        Some(Ended::Damaged("vault"))
+        site.node(PATIENT).try_take_over().err(),
+        Some(ShardEnd::Damaged("vault"))
     );
 }
 
@@ -135,7 +135,7 @@ fn a_shared_row_has_one_next_version_and_an_old_value_does_not_pass_for_it() {
 
     let newer = |version| {
         site.database
-            .company_rows(&BTreeMap::from([("keys".to_owned(), version)]))
+            .load_company_rows(&BTreeMap::from([("keys".to_owned(), version)]))
     };
     let row = newer(1).unwrap().remove(0);
     assert_eq!(

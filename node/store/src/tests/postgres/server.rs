@@ -16,7 +16,7 @@ use tokio::runtime::{Builder, Runtime};
 use tokio_postgres::SimpleQueryMessage;
 
 use super::target;
-use crate::postgres::{Connection, Target};
+use crate::postgres::{Connection, DatabaseTarget};
 
 /// Each line of input crashes the server and starts it again. The end of the input removes it.
 ///
@@ -127,7 +127,7 @@ pub struct Sql {
 }
 
 impl Sql {
-    pub fn to(target: &Target) -> Self {
+    pub fn to(target: &DatabaseTarget) -> Self {
         let runtime = Builder::new_current_thread().enable_all().build().unwrap();
         Self {
             connection: runtime.block_on(Connection::open(target)).unwrap(),

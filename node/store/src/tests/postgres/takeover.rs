@@ -7,12 +7,12 @@ use std::{
     time::Duration,
 };
 
-use allod_core::lease::Ended;
+use allod_core::lease::ShardEnd;
 use allod_protocol::step::store::{Store, View};
 
 use super::{EAGER, PATIENT, Site, VAULT, proxy::Proxy, server::Sql, takes_over, target, until};
 use crate::{
-    postgres::{MARKS_FILE, Pace, PostgresStore, Shard, State, Watched},
+    postgres::{LeaseTiming, MARKS_FILE, PostgresStore, Shard, ShardState, WatchOutcome},
     tests::put,
 };
 
@@ -24,10 +24,10 @@ fn a_race_of_standbys_has_one_winner() {
         let start = Barrier::new(4);
         thread::scope(|scope| {
             for standby in &standbys {
-                standby.look().unwrap();
+                standby.poll_shards().unwrap();
                 scope.spawn(|| {
                     start.wait();
-                    standby.watch().unwrap();
+                    standby.try_take_over().unwrap();
                 });
             }
         });
@@ -58,12 +58,12 @@ fn a_fenced_writer_neither_commits_nor_reads() {
         let next = site.writer();
         assert!(!attempt(&former, &mut store));
         assert_eq!(
-            (former.ended(), former.holds_lease()),
-            (Some(Ended::Fenced), false)
+            (former.end_reason(), former.holds_lease()),
+            (Some(ShardEnd::Fenced), false)
         );
         assert_eq!(
             store.get(b"a"),
-            Err(Ended::Fenced.into()),
+            Err(ShardEnd::Fenced.into()),
             "its cache answers"
         );
 
@@ -72,7 +72,7 @@ fn a_fenced_writer_neither_commits_nor_reads() {
             PostgresStore::new(next).get(b"a").unwrap().unwrap(),
             b"in time"
         );
-        assert_eq!(**site.database.vault(0).unwrap(), *VAULT);
+        assert_eq!(**site.database.load_vault(0).unwrap(), *VAULT);
     }
 }
 
@@ -80,7 +80,7 @@ fn a_fenced_writer_neither_commits_nor_reads() {
 fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
     let site = Site::new();
     let proxy = Proxy::before(site.port);
-    let quick = Pace {
+    let quick = LeaseTiming {
         heartbeat: Duration::from_millis(40),
         lease: Duration::from_millis(500),
         ..PATIENT
@@ -88,9 +88,9 @@ fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
     let writer = site.node_through(proxy.port, quick);
     let standby = site.node(PATIENT);
     takes_over(&writer);
-    writer.tell(|notice| notice.customers = 7);
+    writer.update_notice(|notice| notice.customers = 7);
     until("a heartbeat with the notice", || {
-        matches!(standby.watch().unwrap(), Watched::Written)
+        matches!(standby.try_take_over().unwrap(), WatchOutcome::Written)
             && standby.members()[0].row.notice.customers == 7
     });
     proxy.set_down(true);
@@ -100,8 +100,10 @@ fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
     proxy.set_down(false);
     writer.confirm_lease().unwrap();
     takes_over(&site.node(EAGER));
-    until("the fence", || writer.ended() == Some(Ended::Fenced));
-    assert_eq!(writer.confirm_lease(), Err(Ended::Fenced));
+    until("the fence", || {
+        writer.end_reason() == Some(ShardEnd::Fenced)
+    });
+    assert_eq!(writer.confirm_lease(), Err(ShardEnd::Fenced));
 }
 
 #[test]
@@ -112,18 +114,21 @@ fn the_time_of_an_outage_does_not_count_against_the_writer() {
     let _writer = site.writer();
     let standby = site.node_through(
         proxy.port,
-        Pace {
+        LeaseTiming {
             takeover,
             ..PATIENT
         },
     );
-    assert!(matches!(standby.watch(), Ok(Watched::Still)));
+    assert!(matches!(standby.try_take_over(), Ok(WatchOutcome::Idle)));
 
     proxy.set_down(true);
-    assert!(matches!(standby.watch(), Ok(Watched::Unknown(_))));
+    assert!(matches!(
+        standby.try_take_over(),
+        Ok(WatchOutcome::Unknown(_))
+    ));
     thread::sleep(takeover);
     proxy.set_down(false);
-    assert!(matches!(standby.watch(), Ok(Watched::Still)));
+    assert!(matches!(standby.try_take_over(), Ok(WatchOutcome::Idle)));
     // This writer has no heartbeat.
     takes_over(&standby);
 }
@@ -137,13 +142,13 @@ fn a_restart_does_not_wait_for_its_own_earlier_process_but_an_old_copy_of_the_ho
     std::fs::copy(home.join(MARKS_FILE), copy.join(MARKS_FILE)).unwrap();
     (0..2).for_each(|_| store.commit(&put(b"a", b"1")).unwrap());
     assert!(matches!(
-        site.node_in(&copy, PATIENT).watch(),
-        Ok(Watched::Still)
+        site.node_in(&copy, PATIENT).try_take_over(),
+        Ok(WatchOutcome::Idle)
     ));
 
     drop(store);
     assert!(
-        matches!(site.node_in(&home, PATIENT).watch(), Ok(Watched::TakenOver(vault)) if *vault == VAULT)
+        matches!(site.node_in(&home, PATIENT).try_take_over(), Ok(WatchOutcome::TakenOver(vault)) if *vault == VAULT)
     );
 }
 
@@ -156,12 +161,15 @@ fn a_restart_does_not_take_its_own_last_commit_for_another_writer() {
     killed.run("BEGIN; UPDATE allod_store.shard SET position = position + 1");
     let restart = site.node_in(&home, PATIENT);
     thread::scope(|scope| {
-        let first = scope.spawn(|| restart.watch());
+        let first = scope.spawn(|| restart.try_take_over());
         until("the takeover's turn", || site.waiting_for_locks() > 0);
         killed.run("COMMIT");
-        assert!(matches!(first.join().unwrap(), Ok(Watched::Still)));
+        assert!(matches!(first.join().unwrap(), Ok(WatchOutcome::Idle)));
     });
-    assert!(matches!(restart.watch(), Ok(Watched::TakenOver(_))));
+    assert!(matches!(
+        restart.try_take_over(),
+        Ok(WatchOutcome::TakenOver(_))
+    ));
 }
 
 #[test]
@@ -181,38 +189,44 @@ fn a_database_that_went_back_is_noticed_by_whoever_saw_more_and_then_stops_every
         let other = Shard::new(Arc::clone(&site.database), 1, &site.home(), PATIENT).unwrap();
         let mut store = takes_over(&writer);
         (0..4).for_each(|_| store.commit(&put(b"a", b"1")).unwrap());
-        standby.look().and_then(|()| other.look()).unwrap();
+        standby
+            .poll_shards()
+            .and_then(|()| other.poll_shards())
+            .unwrap();
         site.sql.run(&format!(
             "UPDATE allod_store.shard SET position = position - {lost} WHERE shard = 0"
         ));
         match who {
-            "commit" => assert_eq!(store.commit(&put(b"a", b"2")), Err(Ended::WentBack.into())),
-            "read" => assert_eq!(store.get(b"b"), Err(Ended::WentBack.into())),
-            "restart" => assert_eq!(
-                site.node_in(&home, PATIENT).watch().err(),
-                Some(Ended::WentBack)
+            "commit" => assert_eq!(
+                store.commit(&put(b"a", b"2")),
+                Err(ShardEnd::WentBack.into())
             ),
-            "standby" => assert_eq!(standby.watch().err(), Some(Ended::WentBack)),
+            "read" => assert_eq!(store.get(b"b"), Err(ShardEnd::WentBack.into())),
+            "restart" => assert_eq!(
+                site.node_in(&home, PATIENT).try_take_over().err(),
+                Some(ShardEnd::WentBack)
+            ),
+            "standby" => assert_eq!(standby.try_take_over().err(), Some(ShardEnd::WentBack)),
             _ => drop(takes_over(&other)),
         }
         assert_eq!(
-            site.node(EAGER).watch().err(),
-            Some(Ended::WentBack),
+            site.node(EAGER).try_take_over().err(),
+            Some(ShardEnd::WentBack),
             "{who}"
         );
 
         // A restore is served by nobody until it is done, and then by every home.
         let restorer = site.node(PATIENT);
         restorer
-            .seize(&site.database.shards().unwrap()[0])
+            .seize(&site.database.load_shards().unwrap()[0])
             .unwrap()
             .unwrap();
         assert_eq!(
-            site.node(EAGER).watch().err(),
-            Some(Ended::WentBack),
+            site.node(EAGER).try_take_over().err(),
+            Some(ShardEnd::WentBack),
             "{who}"
         );
-        restorer.declare_ready().unwrap();
+        restorer.mark_ready().unwrap();
         restorer.release();
         takes_over(&site.node_in(&home, PATIENT));
     }
@@ -225,14 +239,17 @@ fn a_commit_that_was_read_but_never_confirmed_may_be_lost_and_a_shard_may_not() 
     let standby = site.node(PATIENT);
     site.sql
         .run("UPDATE allod_store.shard SET position = position + 1");
-    standby.look().unwrap();
+    standby.poll_shards().unwrap();
     site.sql
         .run("UPDATE allod_store.shard SET position = position - 1");
-    standby.look().unwrap();
-    assert_eq!(standby.members()[0].row.state, State::Ready);
+    standby.poll_shards().unwrap();
+    assert_eq!(standby.members()[0].row.state, ShardState::Ready);
     store.commit(&put(b"a", b"1")).unwrap();
 
     site.sql.run("DELETE FROM allod_store.shard");
-    assert_eq!(standby.watch().err(), Some(Ended::WentBack));
-    assert_eq!(store.commit(&put(b"a", b"2")), Err(Ended::WentBack.into()));
+    assert_eq!(standby.try_take_over().err(), Some(ShardEnd::WentBack));
+    assert_eq!(
+        store.commit(&put(b"a", b"2")),
+        Err(ShardEnd::WentBack.into())
+    );
 }

@@ -10,8 +10,8 @@ use crate::{
     record::RecordRow,
     step::{
         command::{
-            self, Consent, Identity, ImportCounts, ImportPage, ImportedView, Lending, Mode,
-            NodeKind, PeerState,
+            self, Consent, ImportCounts, ImportPage, ImportedView, Lending, Mode, NodeKind,
+            PeerState, RecordIdentity,
         },
         table::{Key, Table},
     },
@@ -33,7 +33,10 @@ fn item(
         .iter()
         .map(|(name, text)| (FieldName::parse(name).unwrap(), Value::text(text)));
     ImportItem {
-        identity: Identity { given, likely },
+        identity: RecordIdentity {
+            source_id: given,
+            natural_keys: likely,
+        },
         ..ImportItem::new(path.parse().unwrap(), fields.collect())
     }
 }
@@ -58,10 +61,10 @@ fn payments(numbers: std::ops::Range<usize>) -> Vec<ImportItem> {
 /// Plans the items, and returns them as one page.
 fn planned(ours: &mut Ours, items: &[ImportItem], dry_run: bool) -> ImportPage {
     let mut plan = ours
-        .does(Tagging(Plan::new(dry_run), items.to_vec()))
+        .does(TagItems(Plan::new(dry_run), items.to_vec()))
         .unwrap()
         .unwrap()
-        .sorted();
+        .sort();
     while !plan.is_ready() {
         plan = ours.does(plan).unwrap().unwrap();
     }
@@ -72,7 +75,7 @@ fn planned(ours: &mut Ours, items: &[ImportItem], dry_run: bool) -> ImportPage {
             .iter()
             .map(|(index, _)| items[*index as usize].clone())
             .collect(),
-        settled: order.iter().filter_map(|(_, settled)| *settled).collect(),
+        planned: order.iter().filter_map(|(_, settled)| *settled).collect(),
         source: "import:file".to_owned(),
         dry_run,
         ..ImportPage::default()
@@ -99,7 +102,7 @@ fn counts(new: u64, unchanged: u64) -> ImportCounts {
 
 fn rows(ours: &mut Ours) -> Vec<(Key, RecordRow)> {
     ours.sees(|tx| {
-        assert_eq!(record::counts(tx), record::recount(tx));
+        assert_eq!(record::load_counts(tx), record::recount(tx));
         tx.scan_packed(&Key::table(Table::Records), None, usize::MAX)
             .unwrap()
     })
@@ -173,7 +176,7 @@ proptest! {
         turns in prop::collection::vec((any::<prop::sample::Index>(), any::<bool>()), 2..6),
         is_companys: bool,
     ) {
-        let kind = if is_companys { NodeKind::Vendor } else { NodeKind::Person };
+        let kind = if is_companys { NodeKind::Company } else { NodeKind::Person };
         let mut ours = home(kind);
         let mut twin = home(kind);
         for (file, removes) in turns {
@@ -190,7 +193,7 @@ proptest! {
             let one = takes(&mut ours, page);
             let other = takes(&mut twin, matched);
             prop_assert_eq!((one.counts, one.stay_removed), (other.counts, other.stay_removed));
-            prop_assert_eq!(one.brought, other.brought);
+            prop_assert_eq!(one.listed_records, other.listed_records);
             prop_assert_eq!(rows(&mut ours), rows(&mut twin));
             if removes {
                 for home in [&mut ours, &mut twin] {
@@ -218,7 +221,7 @@ fn new_payments_are_written_whole_found_again_and_undone() {
     let stored = ours.memory.0.clone();
     let page = planned(&mut ours, &payments(500..700), true);
     assert_eq!(
-        (page.settled.len(), takes(&mut ours, page).counts),
+        (page.planned.len(), takes(&mut ours, page).counts),
         (200, counts(100, 100))
     );
     assert!(ours.memory.0 == stored, "a dry run writes nothing");
@@ -230,7 +233,7 @@ fn new_payments_are_written_whole_found_again_and_undone() {
     };
     assert_eq!(imports(&mut ours, &[moved]).counts, counts(0, 1));
 
-    let import = first.so_far.import.unwrap().long();
+    let import = first.progress.import.unwrap().long();
     let mut after = None;
     for is_last in [false, true] {
         let undo = command::UndoImport {

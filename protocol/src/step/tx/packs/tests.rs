@@ -29,7 +29,7 @@ impl Packed for Note {
         to.extend(&self.rest);
     }
 
-    fn read(shape: &[u8], rest: &[u8]) -> Option<Self> {
+    fn from_parts(shape: &[u8], rest: &[u8]) -> Option<Self> {
         Some(Self {
             shape: shape.to_vec(),
             rest: rest.to_vec(),
@@ -89,7 +89,7 @@ fn all(tx: &Tx<'_>) -> StoreResult<Vec<(Key, Note)>> {
 fn assert_holds(tx: &Tx<'_>, model: &BTreeMap<Key, Note>, group: u8, number: u8) {
     let at = key(group, number);
     assert_eq!(all(tx).unwrap(), Vec::from_iter(model.clone()));
-    assert_eq!(tx.packed(&at).unwrap().as_ref(), model.get(&at));
+    assert_eq!(tx.get_packed(&at).unwrap().as_ref(), model.get(&at));
     assert_eq!(tx.has_packed::<Note>(&at).unwrap(), model.contains_key(&at));
 
     for prefix in [
@@ -204,7 +204,7 @@ fn a_pack_that_is_lost_or_altered_is_damage_and_never_absence() {
             let inside = key(0, place * 5 + 2);
             let outside = key(0, (place * 5 + 7) % 40);
             assert!(matches!(
-                tx.packed::<Note>(&inside),
+                tx.get_packed::<Note>(&inside),
                 Err(StoreFault::Damaged { .. })
             ));
             assert!(matches!(
@@ -212,7 +212,7 @@ fn a_pack_that_is_lost_or_altered_is_damage_and_never_absence() {
                 Err(StoreFault::Damaged { .. })
             ));
             assert!(matches!(all(tx), Err(StoreFault::Damaged { .. })));
-            assert_eq!(tx.packed(&outside), Ok(Some(note(0, 600))));
+            assert_eq!(tx.get_packed(&outside), Ok(Some(note(0, 600))));
         });
     }
 }
@@ -222,13 +222,13 @@ fn a_part_of_a_step_that_fails_leaves_its_packs_as_they_were() {
     let mut home = Home::filled();
     let batch = home.step(|tx| {
         tx.put_packed(&key(0, 0), &note(1, 1)).unwrap();
-        let before = (all(tx), tx.written());
-        let failed = tx.attempt::<()>(|tx| {
+        let before = (all(tx), tx.write_totals());
+        let failed = tx.with_savepoint::<()>(|tx| {
             (0..12).try_for_each(|number| tx.delete_packed::<Note>(&key(0, number)))?;
             Err(Refusal::Busy {}.into())
         });
         assert!(failed.is_err() && before.1 != (0, 0));
-        assert_eq!((all(tx), tx.written()), before);
+        assert_eq!((all(tx), tx.write_totals()), before);
     });
     assert_eq!(batch.len(), 1);
 }

@@ -11,7 +11,7 @@ use allod_protocol::{
         market::{BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy},
     },
     step::{
-        effect::{Channel, Errand, OwnBox, Route, Serves},
+        effect::{BoxAudience, Channel, MarketAction, MarketRoute, OwnBox},
         event::Event,
     },
     wire::{frame::Frame, post::Post},
@@ -22,10 +22,10 @@ use super::{DIAL, PEER};
 use crate::market::{
     client::MarketError,
     courier::{
-        office::Office,
-        work::{Call, LinkCommand, Order, Outcome},
+        machine::Courier,
+        messages::{Call, LinkCommand, Order, Outcome},
     },
-    json::{BoxPage, Item, Mail, Opened, ProblemCode},
+    json::{BoxPage, Item, Opened, ProblemCode, ReadResponse},
 };
 
 pub const ANA: usize = 0;
@@ -38,18 +38,18 @@ pub fn access(market: &str) -> MarketAccess {
     }
 }
 
-pub fn own_box(market: &str, owner: usize, serves: Serves) -> OwnBox {
+pub fn own_box(market: &str, owner: usize, serves: BoxAudience) -> OwnBox {
     OwnBox {
         market: access(market),
         secret: BoxSecret::from_bytes([owner.try_into().unwrap(); 32]),
-        serves,
+        audience: serves,
     }
 }
 
 /// From Ana's box to Bo's.
-pub fn route(market: &str) -> Route {
+pub fn route(market: &str) -> MarketRoute {
     let [reply, to] = [ANA, BO].map(|owner| own_box(market, owner, PEER).secret);
-    Route {
+    MarketRoute {
         market: access(market),
         to: to.name(),
         reply,
@@ -58,7 +58,7 @@ pub fn route(market: &str) -> Route {
 
 pub struct World {
     pub now: Instant,
-    pub offices: [Office; 2],
+    pub offices: [Courier; 2],
     pub boxes: BTreeMap<(MarketUrl, BoxName), Vec<Vec<u8>>>,
     /// The reads that wait, each with its caller. They never time out.
     pub waiting: Vec<(usize, MarketUrl, Call)>,
@@ -74,8 +74,8 @@ pub struct World {
     pub box_news: Vec<Event>,
 }
 
-fn office() -> Office {
-    Office::new(Box::new(allod_platform::rng()))
+fn office() -> Courier {
+    Courier::new(Box::new(allod_platform::rng()))
 }
 
 impl World {
@@ -100,10 +100,10 @@ impl World {
 
     /// Ana calls Bo, who answers one request. Returns her link and his, both protected.
     pub fn connect(&mut self) -> (Link, Link) {
-        self.errand(BO, Errand::Open(own_box("one", BO, PEER)));
+        self.errand(BO, MarketAction::Open(own_box("one", BO, PEER)));
         self.errand(
             ANA,
-            Errand::Dial {
+            MarketAction::Dial {
                 outbound_id: DIAL,
                 addresses: Vec::new(),
                 boxes: vec![route("one")],
@@ -140,11 +140,11 @@ impl World {
     }
 
     pub fn order(&mut self, who: usize, order: Order) {
-        self.offices[who].order(order, self.now);
+        self.offices[who].handle_order(order, self.now);
         self.settle();
     }
 
-    pub fn errand(&mut self, who: usize, errand: Errand) {
+    pub fn errand(&mut self, who: usize, errand: MarketAction) {
         self.order(who, Order::Errand(errand));
     }
 
@@ -197,10 +197,10 @@ impl World {
             access(market).url,
             own_box(market, owner, PEER).secret.name(),
         )];
-        let Ok(Post::Frame(bytes)) = Post::read(posts.last().unwrap()) else {
+        let Ok(Post::Frame(bytes)) = Post::decode(posts.last().unwrap()) else {
             panic!()
         };
-        Frame::read(&bytes).unwrap()
+        Frame::decode(&bytes).unwrap()
     }
 
     /// Lets time pass. The offices run only when they asked to be woken.
@@ -230,8 +230,12 @@ impl World {
                         .drain(..)
                         .map(|(access, call)| (who, access.url, call)),
                 );
-                let cancelled = std::mem::take(&mut office.out.cancelled);
-                let is_cancelled = |call: &Call| matches!(call, Call::Read { number, .. } if cancelled.contains(number));
+                let cancelled = std::mem::take(&mut office.out.cancelled_reads);
+                let is_cancelled = |call: &Call| {
+                    matches!(
+                        call, Call::Read { number, .. } if cancelled.contains(number)
+                    )
+                };
                 self.waiting
                     .retain(|(caller, _, call)| *caller != who || !is_cancelled(call));
             }
@@ -239,7 +243,7 @@ impl World {
             let mut is_quiet = true;
             for (who, market, call) in std::mem::take(&mut self.waiting) {
                 if let Some(outcome) = self.answer(&market, &call) {
-                    self.offices[who].outcome(&market, outcome, self.now);
+                    self.offices[who].handle_outcome(&market, outcome, self.now);
                     self.take_box_news(who);
                     is_quiet = false;
                 } else {
@@ -276,12 +280,11 @@ impl World {
                 wait,
             } => {
                 let mail = alive.map(|()| self.mail(market, boxes));
-                (wait.is_zero() || self.is_crowded || mail != Ok(Mail::default())).then_some(
-                    Outcome::Read {
+                (wait.is_zero() || self.is_crowded || mail != Ok(ReadResponse::default()))
+                    .then_some(Outcome::Read {
                         number: *number,
                         mail,
-                    },
-                )?
+                    })?
             }
             Call::Open(secret) => {
                 self.boxes
@@ -313,8 +316,8 @@ impl World {
         })
     }
 
-    fn mail(&self, market: &MarketUrl, boxes: &[(BoxSecret, Option<String>)]) -> Mail {
-        let mut mail = Mail::default();
+    fn mail(&self, market: &MarketUrl, boxes: &[(BoxSecret, Option<String>)]) -> ReadResponse {
+        let mut mail = ReadResponse::default();
         for (secret, after) in boxes {
             let name = HEXLOWER.encode(&secret.name().0);
             let after = after.as_ref().map_or(0, |at| at.parse().unwrap());

@@ -8,7 +8,7 @@ use std::{
 
 use allod_platform::home::replace_file;
 
-use super::{TableMap, TableMaps, layout};
+use super::{TableMap, TableMaps, layout_of_shape};
 
 const FILE: &str = "tables.toml";
 /// The key of the imports in that file. No shape can equal it.
@@ -40,7 +40,7 @@ impl TableMaps {
         map: Option<TableMap>,
         import: Option<&str>,
     ) -> io::Result<()> {
-        Self::change(home, |stored| {
+        Self::update(home, |stored| {
             if let Some(map) = map {
                 stored.maps.insert(
                     shape.to_owned(),
@@ -53,7 +53,7 @@ impl TableMaps {
                 // The next file may have more lines above its header.
                 let header = map.header.filter(|line| *line == 0);
                 stored.maps.insert(
-                    layout(shape).to_owned(),
+                    layout_of_shape(shape).to_owned(),
                     TableMap {
                         signs: None,
                         header,
@@ -62,7 +62,10 @@ impl TableMaps {
                 );
             }
 
-            let imports = stored.imports.entry(layout(shape).to_owned()).or_default();
+            let imports = stored
+                .imports
+                .entry(layout_of_shape(shape).to_owned())
+                .or_default();
             if let Some(import) =
                 import.filter(|import| imports.iter().all(|known| known != import))
             {
@@ -74,8 +77,8 @@ impl TableMaps {
 
     /// Forgets the maps by which an import was read, so that a wrong answer can be given again.
     pub fn forget(home: &Path, import: &str) -> io::Result<()> {
-        Self::change(home, |Self { maps, imports }| {
-            maps.retain(|shape, map| match imports.get(layout(shape)) {
+        Self::update(home, |Self { maps, imports }| {
+            maps.retain(|shape, map| match imports.get(layout_of_shape(shape)) {
                 Some(imports) => imports.iter().all(|known| known != import),
                 // Earlier versions noted no imports. Their only question was the order of day and
                 // month.
@@ -86,7 +89,7 @@ impl TableMaps {
     }
 
     /// Loads the maps, applies `change`, and writes them back if they differ.
-    fn change(home: &Path, change: impl FnOnce(&mut Self)) -> io::Result<()> {
+    fn update(home: &Path, change: impl FnOnce(&mut Self)) -> io::Result<()> {
         static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
         let _guard = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
         let before = Self::load(home);

@@ -4,7 +4,7 @@ use csv::StringRecord;
 use itertools::Itertools;
 
 use super::times::is_clock;
-use crate::import::{csv::map::plain_title, words::WORDS};
+use crate::import::{csv::map::plain_title, vocabulary::WORDS};
 
 /// A table with this many columns that are titled like `00:30` has a row for each day.
 pub(in crate::import::csv) const HOURS_MIN: usize = 12;
@@ -117,11 +117,11 @@ pub(in crate::import::csv) enum Commodity {
 impl Commodity {
     fn detect(plain: &str) -> Option<Self> {
         let words = &WORDS.meters;
-        if words.gas.are_in(plain) {
+        if words.gas.occur_in(plain) {
             Some(Self::Gas)
-        } else if words.electricity.are_in(plain) {
+        } else if words.electricity.occur_in(plain) {
             Some(Self::Electricity)
-        } else if words.water.are_in(plain) {
+        } else if words.water.occur_in(plain) {
             Some(Self::Water)
         } else {
             None
@@ -159,11 +159,11 @@ impl Flow {
                 .any(|code| text.contains(code) || plain.contains(code))
         };
 
-        if has_code(["2.8.", "2.29.", "to_grid"]) || words.fed_in.are_in(&plain) {
+        if has_code(["2.8.", "2.29.", "to_grid"]) || words.fed_in.occur_in(&plain) {
             Some(Self::FedIn)
-        } else if words.generated.are_in(&plain) {
+        } else if words.generated.occur_in(&plain) {
             Some(Self::Generated)
-        } else if has_code(["1.8.", "1.29.", "from_grid"]) || words.drawn.are_in(&plain) {
+        } else if has_code(["1.8.", "1.29.", "from_grid"]) || words.drawn.occur_in(&plain) {
             Some(Self::Drawn)
         } else {
             None
@@ -272,7 +272,7 @@ fn is_meter_title(title: &str) -> bool {
         )
     );
     let names_supply = channel.commodity.is_some() && channel.flow.is_some();
-    (has_meter_unit || has_meter_word || names_supply) && !WORDS.meters.other.are_in(&plain)
+    (has_meter_unit || has_meter_word || names_supply) && !WORDS.meters.other.occur_in(&plain)
 }
 
 /// Whether a cell is a meter's unit and nothing else.

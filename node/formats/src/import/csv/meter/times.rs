@@ -10,12 +10,12 @@ use jiff::{
 
 use crate::{
     import::{
-        cell_parsing::{instant, without_hour},
+        cell_parsing::{parse_instant, strip_time},
         csv::{
             columns::{Column, Columns},
             map::TableMap,
         },
-        words::WORDS,
+        vocabulary::WORDS,
     },
     time_text,
 };
@@ -24,15 +24,15 @@ const DAY: SignedDuration = SignedDuration::from_hours(24);
 
 /// The column with a day, and the one with its time of day if that is another.
 #[derive(Clone, Copy, PartialEq)]
-struct When {
+struct TimeColumns {
     day: usize,
     clock: Option<usize>,
 }
 
 /// Where a table has the start and the end of its intervals, and how they are written.
 pub(in crate::import::csv) struct Times {
-    start: When,
-    end: Option<When>,
+    start: TimeColumns,
+    end: Option<TimeColumns>,
     /// Whether the table gives only the end of each interval, which `start` then holds.
     pub(in crate::import::csv) has_only_ends: bool,
     /// The number of a day's first hour, where hours are given by their number.
@@ -50,11 +50,11 @@ pub(in crate::import::csv) struct Span {
 
 /// Whether a text is a time of day, or a range of two.
 pub(in crate::import::csv) fn is_clock(text: &str) -> bool {
-    clock(text.split(['-', '–']).next().unwrap_or_default()).is_some()
+    parse_clock(text.split(['-', '–']).next().unwrap_or_default()).is_some()
 }
 
 /// Reads `7:30`, `07:30:00.000`, `7:30 PM` or `24:00` as the time since midnight.
-fn clock(text: &str) -> Option<SignedDuration> {
+fn parse_clock(text: &str) -> Option<SignedDuration> {
     let text = text.trim().to_ascii_lowercase();
     let (digits, half) = text.split_at(text.find(['a', 'p']).unwrap_or(text.len()));
     let mut parts = digits
@@ -78,7 +78,7 @@ fn clock(text: &str) -> Option<SignedDuration> {
 }
 
 /// Reads seconds or milliseconds since 1970, from 2000 to 2060.
-fn unix_time(text: &str) -> Option<Timestamp> {
+fn parse_unix_time(text: &str) -> Option<Timestamp> {
     match text.trim().parse::<i64>().ok()? {
         seconds @ 946_684_800..2_840_140_800 => Timestamp::from_second(seconds).ok(),
         millis @ 946_684_800_000..2_840_140_800_000 => Timestamp::from_millisecond(millis).ok(),
@@ -105,18 +105,19 @@ impl Times {
             let column = &columns[*index];
             let is_unix = ["time", "date", "epoch", "start", "end"]
                 .iter()
-                .any(|word| column.plain.contains(word));
-            column.seen.are_days()
-                || column.seen.fit(Type::Date) && !column.seen.are_numbers()
-                || is_unix && most_are(*index, &|cell| unix_time(cell).is_some())
+                .any(|word| column.plain_title.contains(word));
+            column.stats.are_dates()
+                || column.stats.fits_type(Type::Date) && !column.stats.are_numbers()
+                || is_unix && most_are(*index, &|cell| parse_unix_time(cell).is_some())
         };
         let is_hour = |cell: &str| cell.trim().parse::<u8>().is_ok_and(|hour| hour <= 25);
         let is_time = |index: &usize| {
             most_are(*index, &is_clock)
-                || words.hour.are_in(&columns[*index].plain) && most_are(*index, &is_hour)
+                || words.hour.occur_in(&columns[*index].plain_title) && most_are(*index, &is_hour)
         };
         let is_end = |index: &usize| {
-            words.end.are_in(&columns[*index].plain) && !words.start.are_in(&columns[*index].plain)
+            words.end.occur_in(&columns[*index].plain_title)
+                && !words.start.occur_in(&columns[*index].plain_title)
         };
 
         let (end_days, days): (Vec<_>, Vec<_>) =
@@ -126,14 +127,14 @@ impl Times {
         let mapped = ["from", "date"]
             .iter()
             .filter(|field| map.has_column(field))
-            .find_map(|field| columns.of(field));
-        let has_hours = |index: &usize| most_are(*index, &|cell| without_hour(cell).1);
+            .find_map(|field| columns.index_of(field));
+        let has_hours = |index: &usize| most_are(*index, &|cell| strip_time(cell).1);
 
         let best = days.iter().copied().min_by_key(|index| {
             (
-                !words.start.are_in(&columns[*index].plain),
+                !words.start.occur_in(&columns[*index].plain_title),
                 !has_hours(index),
-                columns.of("date") != Some(*index),
+                columns.index_of("date") != Some(*index),
             )
         });
         let day = mapped
@@ -144,7 +145,7 @@ impl Times {
             |row: &StringRecord| row.get(day).is_some_and(|cell| cell.contains("00:00"));
         let needs_clock = !has_hours(&day) || sample.iter().all(is_at_midnight);
 
-        let start = When {
+        let start = TimeColumns {
             day,
             clock: if needs_clock {
                 clocks.first().copied()
@@ -153,7 +154,7 @@ impl Times {
             },
         };
 
-        let end = When {
+        let end = TimeColumns {
             day: end_days.first().copied().unwrap_or(day),
             clock: end_clocks.first().copied(),
         };
@@ -169,12 +170,12 @@ impl Times {
 
         let is_utc = |column: &Column| {
             column
-                .plain
+                .plain_title
                 .split('_')
                 .any(|word| ["utc", "gmt"].contains(&word))
         };
         let zone = match zone_name {
-            Some(name) if !is_utc(&columns[day]) => time_text::zone(name),
+            Some(name) if !is_utc(&columns[day]) => time_text::find_zone(name),
             _ => None,
         };
 
@@ -225,8 +226,8 @@ impl Times {
         columns: &Columns,
         cells: &StringRecord,
     ) -> Option<Span> {
-        let mut span = self.read(self.start, columns, cells)?;
-        let end = self.end.and_then(|end| self.read(end, columns, cells));
+        let mut span = self.read_time(self.start, columns, cells)?;
+        let end = self.end.and_then(|end| self.read_time(end, columns, cells));
         let Some(written_end) = end.map(|end| end.from).or(span.to) else {
             return Some(span);
         };
@@ -248,19 +249,24 @@ impl Times {
 
     /// Reads a day and its time. The result has an end only if the cell gives a range or an hour's
     /// number.
-    fn read(&self, when: When, columns: &Columns, cells: &StringRecord) -> Option<Span> {
+    fn read_time(
+        &self,
+        when: TimeColumns,
+        columns: &Columns,
+        cells: &StringRecord,
+    ) -> Option<Span> {
         let cell = cells.get(when.day)?.trim();
         let column = &columns[when.day];
-        let exact = instant(cell)
+        let exact = parse_instant(cell)
             .and_then(|at| at.to_string().parse().ok())
             .or_else(|| cell.parse().ok());
-        if let Some(from) = exact.or_else(|| unix_time(cell))
+        if let Some(from) = exact.or_else(|| parse_unix_time(cell))
             && when.clock.is_none()
         {
             // A table's own column of days decides, whatever the person's clock showed then.
             let day = columns
-                .of("date")
-                .and_then(|day| columns[day].date(cells.get(day)?, Some(20)));
+                .index_of("date")
+                .and_then(|day| columns[day].parse_date(cells.get(day)?, Some(20)));
             return Some(Span {
                 from,
                 to: None,
@@ -269,10 +275,14 @@ impl Times {
             });
         }
 
-        let date: Date = column.date(cell, Some(20))?.to_string().parse().ok()?;
+        let date: Date = column
+            .parse_date(cell, Some(20))?
+            .to_string()
+            .parse()
+            .ok()?;
         let written = match when.clock {
             Some(column) => cells.get(column)?,
-            None => cell[without_hour(cell).0.len()..].trim_start_matches(['T', ',', ' ']),
+            None => cell[strip_time(cell).0.len()..].trim_start_matches(['T', ',', ' ']),
         };
         let at = |since_midnight| {
             let midnight = date.to_datetime(Time::midnight());
@@ -295,7 +305,7 @@ impl Times {
             });
         }
 
-        let mut range = written.split(['-', '–']).map(clock);
+        let mut range = written.split(['-', '–']).map(parse_clock);
         let start = range.next().flatten();
         let end = range.next().flatten();
         let from = at(start.unwrap_or_default())?;

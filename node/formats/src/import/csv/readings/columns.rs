@@ -4,7 +4,7 @@ use allod_protocol::model::{schema::Schema, value::Type};
 use itertools::Itertools;
 
 use crate::import::{
-    cell_parsing::Numbers,
+    cell_parsing::NumberFormat,
     csv::{
         map::{DayOrder, Point, Topic},
         meter::{
@@ -13,7 +13,7 @@ use crate::import::{
         },
         table::Table,
     },
-    words::{WORDS, is_currency},
+    vocabulary::{WORDS, is_currency},
 };
 
 impl Table<'_> {
@@ -26,18 +26,18 @@ impl Table<'_> {
         };
 
         let (quantities, uncounted) = self.find_quantities(&times);
-        if let Some(named) = self.columns.of("amount") {
-            self.columns[named].name = None;
+        if let Some(named) = self.columns.index_of("amount") {
+            self.columns[named].field = None;
             self.columns[named].is_amount = false;
         }
 
         for index in quantities.iter().flat_map(|quantity| &quantity.columns) {
             let column = &mut self.columns[*index];
-            column.name = None;
+            column.field = None;
             column.value_type = Some(Type::Decimal);
             column.is_amount = true;
             // No country that writes a decimal comma puts the month first.
-            if column.numbers.point() == Some(',') {
+            if column.number_format.decimal_separator() == Some(',') {
                 self.map.days.get_or_insert(DayOrder::Dmy);
             }
         }
@@ -48,15 +48,17 @@ impl Table<'_> {
         let is_undecided = self
             .columns
             .iter()
-            .all(|column| column.numbers.point().is_none());
+            .all(|column| column.number_format.decimal_separator().is_none());
         let mut cells = self.sample.iter().filter_map(|row| row.get(first?));
-        if let Some(cell) = cells.find(|cell| is_undecided && Numbers::default().is_unclear(cell)) {
+        if let Some(cell) =
+            cells.find(|cell| is_undecided && NumberFormat::default().is_ambiguous(cell))
+        {
             let guess = if cell.contains('.') {
                 Point::Dot
             } else {
                 Point::Comma
             };
-            self.answer(Topic::Decimal, |map| &mut map.decimal, guess);
+            self.answer_or_guess(Topic::Decimal, |map| &mut map.decimal, guess);
         }
 
         match quantities.first() {
@@ -82,25 +84,25 @@ impl Table<'_> {
         let fields = ["commodity", "direction", "unit"];
         if fields
             .iter()
-            .any(|field| self.columns.of(field) == Some(index))
+            .any(|field| self.columns.index_of(field) == Some(index))
         {
             return true;
         }
 
         let column = &self.columns[index];
-        let values = column.seen.values();
+        let values = column.stats.distinct_values();
         let is_obis_code = |value: &String| {
             value.matches('.').count() > 1 && value.len() < 16 && value.contains(".8.")
         };
         let is_text =
-            (column.seen.are_texts() && !times.includes(index)) || values.iter().any(is_obis_code);
+            (column.stats.are_texts() && !times.includes(index)) || values.iter().any(is_obis_code);
         if !is_text || values.is_empty() {
             return false;
         }
 
         let words = &WORDS.meters;
-        let has_register_title =
-            words.register.are_in(&column.plain) && !words.other.are_in(&column.plain);
+        let has_register_title = words.register.occur_in(&column.plain_title)
+            && !words.other.occur_in(&column.plain_title);
         let flows = values.iter().filter_map(|value| Flow::detect(value));
         has_register_title
             || flows.unique().count() > 1
@@ -110,7 +112,7 @@ impl Table<'_> {
     /// Returns the quantities that are counted, and the other columns that may hold readings.
     fn find_quantities(&mut self, times: &Times) -> (Vec<Quantity>, Vec<usize>) {
         let mapped = if self.map.has_column("amount") {
-            self.columns.of("amount")
+            self.columns.index_of("amount")
         } else {
             None
         };
@@ -136,7 +138,10 @@ impl Table<'_> {
         let (mut chosen, mut others): (Vec<_>, Vec<_>) =
             candidates.into_iter().partition(Candidate::is_evident);
         if chosen.is_empty() {
-            let titled = self.columns.of("amount").or(self.columns.of("reading"));
+            let titled = self
+                .columns
+                .index_of("amount")
+                .or(self.columns.index_of("reading"));
             chosen = others
                 .extract_if(.., |other| {
                     titled.is_none_or(|titled| titled == other.index)
@@ -177,7 +182,7 @@ impl Table<'_> {
             });
         }
 
-        uncounted.retain(|index| !self.columns[*index].seen.is_constant());
+        uncounted.retain(|index| !self.columns[*index].stats.is_constant());
         // If energy was only fed in, the column of energy drawn probably has an unknown title.
         let has_drawn = quantities
             .iter()
@@ -193,11 +198,11 @@ impl Table<'_> {
     fn may_hold_readings(&self, index: usize, times: &Times) -> bool {
         let column = &self.columns[index];
         let is_price =
-            column.measure.is_some_and(is_currency) && Unit::detect(&column.plain).is_none();
-        let is_other = WORDS.meters.other.are_in(&column.plain)
+            column.measure.is_some_and(is_currency) && Unit::detect(&column.plain_title).is_none();
+        let is_other = WORDS.meters.other.occur_in(&column.plain_title)
             || is_price
-            || self.columns.of("meter") == Some(index);
-        column.seen.are_figures() && !times.includes(index) && !is_other
+            || self.columns.index_of("meter") == Some(index);
+        column.stats.are_mostly_numbers() && !times.includes(index) && !is_other
     }
 
     /// `mapped` is the column that the map names for the amount.
@@ -207,7 +212,7 @@ impl Table<'_> {
         let second_line = self
             .sample
             .first()
-            .filter(|row| !row.iter().any(|cell| Numbers::default().observe(cell)));
+            .filter(|row| !row.iter().any(|cell| NumberFormat::default().observe(cell)));
         let subtitle = second_line
             .and_then(|row| row.get(index))
             .unwrap_or_default();
@@ -216,8 +221,8 @@ impl Table<'_> {
             index,
             channel: Channel::detect(&column.title).or(Channel::detect(subtitle)),
             is_mapped: mapped == Some(index),
-            is_counter: WORDS.meters.counter.are_in(&column.plain),
-            is_part: WORDS.meters.part.are_in(&column.plain),
+            is_counter: WORDS.meters.counter.occur_in(&column.plain_title),
+            is_part: WORDS.meters.part.occur_in(&column.plain_title),
         }
     }
 }

@@ -56,7 +56,7 @@ impl Table<'_> {
             .collect_vec();
         let values = match verdicts.iter().max() {
             Some(IsCounter::Maybe) => {
-                self.answer(Topic::Values, |map| &mut map.values, Values::Counter)
+                self.answer_or_guess(Topic::Values, |map| &mut map.values, Values::Counter)
             }
             Some(IsCounter::Surely) => *self.map.values.get_or_insert(Values::Counter),
             _ => *self.map.values.get_or_insert(Values::Intervals),
@@ -132,13 +132,13 @@ impl Table<'_> {
     /// Guesses which column tells energy drawn from energy fed in, unless the map answers that.
     fn ask_for_direction(&mut self, meter: &Meter) {
         let may_explain = |index: &usize| {
-            let seen = &self.columns[*index].seen;
+            let seen = &self.columns[*index].stats;
             seen.are_texts()
-                && seen.values().len() > 1
+                && seen.distinct_values().len() > 1
                 && !meter.includes(*index)
-                && self.columns.of("meter") != Some(*index)
+                && self.columns.index_of("meter") != Some(*index)
         };
-        let titled = self.columns.of("direction");
+        let titled = self.columns.index_of("direction");
         let column = titled.or_else(|| {
             meter
                 .registers
@@ -153,7 +153,7 @@ impl Table<'_> {
         if let Some(column) = column
             && !is_answered
         {
-            let values = self.columns[column].seen.values();
+            let values = self.columns[column].stats.distinct_values();
             let used = values
                 .iter()
                 .filter(|value| matches!(Flow::detect(value), None | Some(Flow::Drawn)));

@@ -8,7 +8,7 @@ fn said(name: &str, map: &str, table: &str) -> String {
     let hints = Hints {
         map: map.as_ref(),
         zone: Some("Europe/Paris"),
-        ..Hints::of(name, None, None)
+        ..Hints::new(name, None, None)
     };
     match read(table.as_bytes(), hints) {
         Ok(imported) => {
@@ -119,7 +119,7 @@ fn a_table_that_names_no_supply_is_assumed_to_be_electricity_until_somebody_says
         Vec::from_iter(records.into_iter().flat_map(|one| {
             [one.record.to_string()]
                 .into_iter()
-                .chain(one.identity.likely)
+                .chain(one.identity.natural_keys)
         }))
     };
     assert_eq!(ids(""), ids("supply = 'electricity'"));
@@ -177,10 +177,10 @@ fn local_times_keep_the_hour_that_comes_twice_and_power_becomes_energy() {
     let times = |table: &str| {
         let hints = Hints {
             zone: Some("Europe/Paris"),
-            ..Hints::of("x.csv", None, None)
+            ..Hints::new("x.csv", None, None)
         };
         let shown = |one: crate::import::ImportItem| {
-            let of = |name| crate::import::text_of(&one.fields, name).unwrap_or_default();
+            let of = |name| crate::import::field_text(&one.fields, name).unwrap_or_default();
             format!("{}={}", &of("from")[11..16], of("amount"))
         };
         Vec::from_iter(

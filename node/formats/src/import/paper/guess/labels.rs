@@ -45,7 +45,7 @@ pub(super) enum Role {
 
 /// The entries in a text with their byte ranges, from left to right. The longest entry wins.
 pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
-    let words = words(text);
+    let words = split_words(text);
     let mut found = Vec::new();
     let mut first = 0;
     while first < words.len() {
@@ -79,7 +79,7 @@ fn is_compound_bill(word: &str) -> bool {
 }
 
 /// The runs of letters and those of digits, in small letters without accents.
-pub(super) fn words(text: &str) -> Vec<(String, Range<usize>)> {
+pub(super) fn split_words(text: &str) -> Vec<(String, Range<usize>)> {
     let mut words: Vec<(String, Range<usize>)> = Vec::new();
     for (start, letter) in text
         .char_indices()

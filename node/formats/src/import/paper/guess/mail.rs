@@ -7,17 +7,17 @@ use allod_protocol::model::value::Decimal;
 use itertools::Itertools;
 
 use super::{
-    Sheet, VAGUE_REMINDERS, first_day,
-    labels::{self, Role, words},
+    LabelledRows, VAGUE_REMINDERS, first_date,
+    labels::{self, Role, split_words},
     values::{self, Money},
 };
-use crate::import::paper::{Category, Reading, Subtype, rows};
+use crate::import::paper::{Category, PaperContent, Subtype, rows};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
 const ADVERTISING: &str = "beat buy shop profit* save saving* cut reduce lower win off discount* \
     deal* sale economis* reduis* baisse* gagne* offert* promo* remise* spar* senk* rabatt* \
     gewinn* bespaar* korting* ahorr* risparmi*";
-const OWNERS: &str = "your our votre notre ihre unsere deine uw je onze su tu tua vostra";
+const POSSESSIVES: &str = "your our votre notre ihre unsere deine uw je onze su tu tua vostra";
 const OVERDUE: &str =
     "overdue unpaid reminder impaye* relance rappel uberfallig mahnung herinnering";
 const PAID: &str = "receipt paid received recu quittung bezahlt erhalten ontvangen recibo ricevuta";
@@ -32,12 +32,12 @@ const CHANGES: &str = "chang* updat* adjust* evolu* modifi* jour revis* revalori
     nouveau* anpass* preisanpass* beitragsanpass* ander* preisander* wijzig* prijswijzig* cambi* \
     actualiz* aggiorn*";
 /// How many words may stand between "bill" and its amount.
-const BETWEEN_MAX: usize = 14;
+const WORDS_BETWEEN_MAX: usize = 14;
 
 /// Whether a mail's subject speaks of a bill, or of a price that changes.
 #[must_use]
 pub fn is_about_money(subject: &str) -> bool {
-    category(subject).is_some() || is_about_a_price(subject)
+    category_of_subject(subject).is_some() || is_about_a_price(subject)
 }
 
 /// What a mail says. It is [`Subtype::Unread`] if its subject names a bill and no amount is found.
@@ -45,57 +45,60 @@ pub fn is_about_money(subject: &str) -> bool {
     target_arch = "wasm32",
     expect(dead_code, reason = "a phone reads no mail")
 )]
-pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
+pub(in crate::import::paper) fn guess_content(subject: &str, text: &str) -> PaperContent {
     let text = format!("{}\n\n{}", without_links(subject), without_links(text));
-    if let Some(notice) = price_notice(subject, &text) {
-        let names_both_prices = notice.former_amount.is_some() && has(&text, PRICES);
+    if let Some(notice) = find_price_notice(subject, &text) {
+        let names_both_prices = notice.former_amount.is_some() && has_any_word(&text, PRICES);
         if is_about_a_price(subject) || names_both_prices {
-            return Reading { text, ..notice };
+            return PaperContent { text, ..notice };
         }
     }
 
-    let bill_sentence = if has(subject, ADVERTISING) {
+    let bill_sentence = if has_any_word(subject, ADVERTISING) {
         None
     } else {
         sentences(&text).find(|sentence| names_readers_bill(sentence))
     };
-    let category = match category(subject) {
+    let category = match category_of_subject(subject) {
         Some(category) => category,
         None if bill_sentence.is_some() => Category::Bill,
-        None => return Reading::default(),
+        None => return PaperContent::default(),
     };
 
-    let rows = rows::of_text(&text);
-    let sheet = Sheet::of(&rows);
+    let rows = rows::from_text(&text);
+    let sheet = LabelledRows::new(&rows);
     let is_paid = is_receipt(subject);
     let total = bill_sentence
         .as_deref()
-        .and_then(billed)
-        .or_else(|| billed(&text))
+        .and_then(find_billed_amount)
+        .or_else(|| find_billed_amount(&text))
         .or_else(|| sheet.total());
     let Some(total) = total else {
-        return Reading {
+        return PaperContent {
             subtype: (!is_paid).then_some(Subtype::Unread),
             text,
-            ..Reading::default()
+            ..PaperContent::default()
         };
     };
 
-    let mut reading = sheet.reading(category, total, text.clone());
+    let mut reading = sheet.to_content(category, total, text.clone());
     let is_month_first = reading.currency.as_deref() == Some("USD");
 
     // Any other day in a mail is more often that of the payment, and the mail has its own.
-    reading.date = sheet.days(Role::Issued, is_month_first).next();
-    reading.due = sheet.days(Role::Due, is_month_first).next().or_else(|| {
-        let context = sentences(&text).find_map(|sentence| direct_debit_context(&sentence))?;
-        first_day(&context, is_month_first)
-    });
+    reading.date = sheet.labelled_dates(Role::Issued, is_month_first).next();
+    reading.due = sheet
+        .labelled_dates(Role::Due, is_month_first)
+        .next()
+        .or_else(|| {
+            let context = sentences(&text).find_map(|sentence| direct_debit_context(&sentence))?;
+            first_date(&context, is_month_first)
+        });
     if is_paid {
         reading.payable = Some(Decimal::new(0, 0));
     }
 
     let is_overdue = has_role(subject, Role::Reminder)
-        || bill_sentence.is_some_and(|sentence| has(&sentence, OVERDUE));
+        || bill_sentence.is_some_and(|sentence| has_any_word(&sentence, OVERDUE));
     if is_overdue && category == Category::Bill {
         reading.subtype = Some(Subtype::Reminder);
     }
@@ -107,20 +110,20 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
 fn names_readers_bill(sentence: &str) -> bool {
     let follows_possessive = |start: usize| {
         let two_before = sentence[..start].split_whitespace().rev().take(2).join(" ");
-        has(&two_before, OWNERS)
+        has_any_word(&two_before, POSSESSIVES)
     };
     let names_bill = labels::find(sentence).into_iter().any(|(role, range)| {
         matches!(role, Role::Bill | Role::Reference | Role::Issued)
             && follows_possessive(range.start)
     });
-    names_bill && billed(sentence).is_some()
+    names_bill && find_billed_amount(sentence).is_some()
 }
 
 /// Whether a subject confirms a payment, unlike "invoice received".
 fn is_receipt(subject: &str) -> bool {
-    let names_bill = has(subject, "invoice bill facture rechnung factuur");
-    let names_payment = has(subject, "payment paiement zahlung betaling");
-    has(subject, PAID) && (!names_bill || names_payment)
+    let names_bill = has_any_word(subject, "invoice bill facture rechnung factuur");
+    let names_payment = has_any_word(subject, "payment paiement zahlung betaling");
+    has_any_word(subject, PAID) && (!names_bill || names_payment)
 }
 
 /// The parts of a sentence about a direct debit in which its day may stand, the likelier first.
@@ -135,9 +138,9 @@ fn direct_debit_context(sentence: &str) -> Option<String> {
 }
 
 /// The first amount that closely follows a word for a bill, as in "your bill of €19.99".
-pub(super) fn billed(text: &str) -> Option<Money> {
+pub(super) fn find_billed_amount(text: &str) -> Option<Money> {
     sentences(text)
-        .filter(|sentence| !has(sentence, ADVERTISING))
+        .filter(|sentence| !has_any_word(sentence, ADVERTISING))
         .find_map(|sentence| amount_after_bill_word(&sentence))
 }
 
@@ -151,40 +154,41 @@ fn amount_after_bill_word(sentence: &str) -> Option<Money> {
     let range = match bill_label {
         Some((_, range)) => range,
         None => {
-            let (_, range) = words(sentence)
+            let (_, range) = split_words(sentence)
                 .into_iter()
-                .find(|(word, _)| has(word, AMOUNTS))?;
+                .find(|(word, _)| has_any_word(word, AMOUNTS))?;
             range
         }
     };
 
     let following = sentence[range.end..]
         .split_whitespace()
-        .take(BETWEEN_MAX + 2)
+        .take(WORDS_BETWEEN_MAX + 2)
         .join(" ");
-    prices(&following).into_iter().next()
+    find_prices(&following).into_iter().next()
 }
 
 /// The amounts that have a currency. The year in "4 Nov 2025 CAD 7.50" is none.
-fn prices(text: &str) -> Vec<Money> {
+fn find_prices(text: &str) -> Vec<Money> {
     let mut without_dates = text.to_owned();
-    for day in values::days(text).into_iter().rev() {
-        without_dates.replace_range(day.place, ";");
+    for day in values::find_dates(text).into_iter().rev() {
+        without_dates.replace_range(day.range, ";");
     }
 
-    let mut amounts = values::amounts(&without_dates);
+    let mut amounts = values::find_amounts(&without_dates);
     amounts.retain(|money| money.currency.is_some());
     amounts
 }
 
-fn category(subject: &str) -> Option<Category> {
-    if has(subject, ADVERTISING) {
+fn category_of_subject(subject: &str) -> Option<Category> {
+    if has_any_word(subject, ADVERTISING) {
         return None;
     }
 
     let category_of = |(role, range): (Role, std::ops::Range<usize>)| match role {
         Role::CreditNote
-            if !subject[range.clone()].eq_ignore_ascii_case("avoir") || has(subject, "votre") =>
+            if !subject[range.clone()].eq_ignore_ascii_case("avoir")
+                || has_any_word(subject, "votre") =>
         {
             Some(Category::CreditNote)
         }
@@ -199,19 +203,23 @@ fn category(subject: &str) -> Option<Category> {
 }
 
 fn is_about_a_price(subject: &str) -> bool {
-    let changes = has(subject, RISES) || has(subject, CHANGES);
-    changes && (has(subject, PRICES) || has(subject, CONTRACTS)) && !has(subject, ADVERTISING)
+    let changes = has_any_word(subject, RISES) || has_any_word(subject, CHANGES);
+    changes
+        && (has_any_word(subject, PRICES) || has_any_word(subject, CONTRACTS))
+        && !has_any_word(subject, ADVERTISING)
 }
 
 /// A price that goes up. Two amounts in one sentence are the old and the new one.
-fn price_notice(subject: &str, text: &str) -> Option<Reading> {
+fn find_price_notice(subject: &str, text: &str) -> Option<PaperContent> {
     let announces_change = |sentence: &String| {
-        has(sentence, RISES) || has(sentence, CHANGES) || has(sentence, "new will")
+        has_any_word(sentence, RISES)
+            || has_any_word(sentence, CHANGES)
+            || has_any_word(sentence, "new will")
     };
     let mut priced = Vec::new();
     for sentence in sentences(text).filter(announces_change) {
-        let amounts = prices(&sentence);
-        if !amounts.is_empty() && !has(&sentence, ADVERTISING) {
+        let amounts = find_prices(&sentence);
+        if !amounts.is_empty() && !has_any_word(&sentence, ADVERTISING) {
             priced.push((amounts, sentence));
         }
     }
@@ -227,17 +235,17 @@ fn price_notice(subject: &str, text: &str) -> Option<Reading> {
         }
         // In "up by €2" the amount is not the price.
         Some((amounts, sentence)) => {
-            let is_difference = has(sentence, "by um met more plus")
-                || (has(sentence, "augment* hausse") && !sentence.contains("à "));
+            let is_difference = has_any_word(sentence, "by um met more plus")
+                || (has_any_word(sentence, "augment* hausse") && !sentence.contains("à "));
             (None, (!is_difference).then_some(amounts[0]))
         }
         None => (None, None),
     };
 
     let is_about_readers_price = || {
-        has(text, PRICES)
-            && has(text, "your votre vos ihr ihre dein uw je su tu")
-            && (has(subject, PRICES) || has(text, RISES))
+        has_any_word(text, PRICES)
+            && has_any_word(text, "your votre vos ihr ihre dein uw je su tu")
+            && (has_any_word(subject, PRICES) || has_any_word(text, RISES))
     };
     if former.is_none() && !is_about_readers_price() {
         return None;
@@ -247,14 +255,14 @@ fn price_notice(subject: &str, text: &str) -> Option<Reading> {
     let is_month_first = currency == Some("USD");
     let due = sentences(text)
         .filter(announces_change)
-        .find_map(|sentence| first_day(&sentence, is_month_first));
-    Some(Reading {
+        .find_map(|sentence| first_date(&sentence, is_month_first));
+    Some(PaperContent {
         subtype: Some(Subtype::PriceNotice),
         amount: new.map(|new| new.amount),
         former_amount: former,
         currency: currency.map(str::to_owned),
         due,
-        ..Reading::default()
+        ..PaperContent::default()
     })
 }
 
@@ -264,8 +272,8 @@ fn former_and_new_price(sentence: &str, first: Money, second: Money) -> Option<(
     let millionths = |money: Money| money.amount.millionths();
 
     // The new price comes first in "€12 instead of €10".
-    let is_new_first = has(sentence, "instead lieu contre statt anstatt plaats")
-        || (has(sentence, RISES) && millionths(first) > millionths(second));
+    let is_new_first = has_any_word(sentence, "instead lieu contre statt anstatt plaats")
+        || (has_any_word(sentence, RISES) && millionths(first) > millionths(second));
     let (other, new) = if is_new_first {
         (second, first)
     } else {
@@ -277,7 +285,7 @@ fn former_and_new_price(sentence: &str, first: Money, second: Money) -> Option<(
 
     // In "up by €3 to €22.99" the small amount is the difference.
     let is_difference = millionths(other).map(|size| size.saturating_mul(2)) < millionths(new);
-    let former = match new.amount.plus(other.amount.negated()) {
+    let former = match new.amount.checked_add(other.amount.negated()) {
         Some(former) if is_difference => former,
         _ => other.amount,
     };
@@ -311,7 +319,7 @@ fn split_sentences(paragraph: &str) -> Vec<String> {
 }
 
 /// Whether a text has one of the words of `list`, which blanks separate.
-fn has(text: &str, list: &str) -> bool {
+fn has_any_word(text: &str, list: &str) -> bool {
     let is_listed = |word: &str| {
         list.split_whitespace()
             .any(|entry| match entry.strip_suffix('*') {
@@ -319,7 +327,7 @@ fn has(text: &str, list: &str) -> bool {
                 None => word == entry,
             })
     };
-    words(text).iter().any(|(word, _)| is_listed(word))
+    split_words(text).iter().any(|(word, _)| is_listed(word))
 }
 
 fn has_role(text: &str, role: Role) -> bool {
@@ -353,7 +361,7 @@ mod tests {
     use super::*;
 
     fn said(subject: &str, text: &str) -> String {
-        let Reading {
+        let PaperContent {
             subtype,
             former_amount,
             amount,
@@ -362,7 +370,7 @@ mod tests {
             reference,
             text,
             ..
-        } = reading(subject, text);
+        } = guess_content(subject, text);
         assert!(!text.contains("pay.example"), "{text}");
 
         let amounts = [former_amount, amount]

@@ -1,4 +1,4 @@
-use crate::import::paper::{Category, Reading, guess};
+use crate::import::paper::{Category, PaperContent, guess};
 
 fn shown(value: Option<impl ToString>) -> String {
     value.map_or("-".to_owned(), |value| value.to_string())
@@ -6,7 +6,7 @@ fn shown(value: Option<impl ToString>) -> String {
 
 /// The author, reference, date, due day, amount and currency of a text.
 fn said(text: &str) -> String {
-    let Reading {
+    let PaperContent {
         author,
         reference,
         date,
@@ -103,9 +103,9 @@ fn credit_is_negative_and_other_papers_have_no_amount() {
     ] {
         assert_eq!(
             guess(text),
-            Reading {
+            PaperContent {
                 text: text.to_owned(),
-                ..Reading::default()
+                ..PaperContent::default()
             }
         );
     }
@@ -172,7 +172,7 @@ fn what_is_left_to_pay_stands_beside_the_total_and_the_first_line_names_the_sell
 #[test]
 fn a_reminder_a_correction_and_a_credit_note_name_their_invoice() {
     let sort = |text: &str| {
-        let Reading {
+        let PaperContent {
             subtype,
             reference,
             refers_to,

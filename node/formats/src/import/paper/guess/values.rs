@@ -4,12 +4,12 @@ use std::ops::Range;
 
 use allod_protocol::model::value::{Date, Decimal};
 
-use super::labels::words;
-use crate::import::words::{WORDS, is_currency, is_filler, measure, month};
+use super::labels::split_words;
+use crate::import::vocabulary::{WORDS, is_currency, is_date_filler, parse_measure, parse_month};
 
 const MINUSES: [char; 3] = ['-', '−', '–'];
 /// What may stand between the thousands of a number, and before its cents.
-const MARKS: [char; 5] = ['.', ',', '\'', '’', ' '];
+const NUMBER_SEPARATORS: [char; 5] = ['.', ',', '\'', '’', ' '];
 
 /// An amount, and the currency or sign beside it.
 #[derive(Clone, Copy)]
@@ -20,34 +20,38 @@ pub(super) struct Money {
 
 /// A date in a text, as it reads in either order of day and month.
 #[derive(Clone)]
-pub(super) struct Day {
-    pub(super) place: Range<usize>,
+pub(super) struct WrittenDate {
+    pub(super) range: Range<usize>,
     pub(super) day_first: Option<Date>,
     pub(super) month_first: Option<Date>,
 }
 
 /// The numbers that have cents or a currency, and no other unit.
-pub(super) fn amounts(text: &str) -> Vec<Money> {
+pub(super) fn find_amounts(text: &str) -> Vec<Money> {
     let mut found = Vec::new();
     let mut from = 0;
     while let Some(offset) = text[from..].find(|letter: char| letter.is_ascii_digit()) {
         let start = from + offset;
-        from = start + number_bytes(&text[start..]);
-        found.extend(money(&text[..start], &text[start..from], &text[from..]));
+        from = start + number_length(&text[start..]);
+        found.extend(parse_money(
+            &text[..start],
+            &text[start..from],
+            &text[from..],
+        ));
     }
     found
 }
 
 /// The length of the number with which the text begins. A blank belongs to it only before a group
 /// of three digits.
-fn number_bytes(text: &str) -> usize {
+fn number_length(text: &str) -> usize {
     let digits = |text: &str| text.bytes().take_while(u8::is_ascii_digit).count();
     let mut end = digits(text);
     let mut may_have_blank = end <= 3;
     while let Some(mark) = text[end..]
         .chars()
         .next()
-        .filter(|mark| MARKS.contains(mark))
+        .filter(|mark| NUMBER_SEPARATORS.contains(mark))
     {
         let group = digits(&text[end + mark.len_utf8()..]);
         if group == 0 || (mark == ' ' && !(may_have_blank && group == 3)) {
@@ -60,7 +64,7 @@ fn number_bytes(text: &str) -> usize {
 }
 
 /// Parses a number as an amount, with the sign and the currency that stand before or after it.
-fn money(before: &str, number: &str, after: &str) -> Option<Money> {
+fn parse_money(before: &str, number: &str, after: &str) -> Option<Money> {
     let is_delimiter = |letter: char| {
         letter.is_whitespace() || letter.is_ascii_digit() || "():,*".contains(letter)
     };
@@ -75,13 +79,13 @@ fn money(before: &str, number: &str, after: &str) -> Option<Money> {
         .split(is_delimiter)
         .next()
         .unwrap_or_default();
-    if unit.starts_with('%') || measure(unit).is_some_and(|unit| !is_currency(unit)) {
+    if unit.starts_with('%') || parse_measure(unit).is_some_and(|unit| !is_currency(unit)) {
         return None;
     }
 
-    let leading = measure(sign).filter(|sign| is_currency(sign));
-    let currency = leading.or_else(|| measure(unit));
-    let groups: Vec<&str> = number.split(MARKS).collect();
+    let leading = parse_measure(sign).filter(|sign| is_currency(sign));
+    let currency = leading.or_else(|| parse_measure(unit));
+    let groups: Vec<&str> = number.split(NUMBER_SEPARATORS).collect();
     let (whole, cents) = match &groups[..] {
         [whole @ .., cents] if !whole.is_empty() && cents.len() == 2 => (whole, *cents),
         whole => (whole, currency.map(|_| "0")?),
@@ -110,7 +114,9 @@ pub(super) fn currency_code(written: Option<&'static str>, text: &str) -> Option
     let words = text.split(|letter: char| {
         letter.is_whitespace() || letter.is_ascii_digit() || "():,".contains(letter)
     });
-    let mut named = words.filter_map(measure).filter(|named| is_currency(named));
+    let mut named = words
+        .filter_map(parse_measure)
+        .filter(|named| is_currency(named));
 
     // A word in capitals may be a code by chance, so a sign that stands for itself comes first.
     let written = written.or_else(|| {
@@ -123,10 +129,10 @@ pub(super) fn currency_code(written: Option<&'static str>, text: &str) -> Option
 }
 
 /// The days in a text, in numbers or with the name of their month.
-pub(super) fn days(text: &str) -> Vec<Day> {
-    let mut words = words(text);
-    words.retain(|(word, _)| !is_filler(word));
-    let mut found: Vec<Day> = Vec::new();
+pub(super) fn find_dates(text: &str) -> Vec<WrittenDate> {
+    let mut words = split_words(text);
+    words.retain(|(word, _)| !is_date_filler(word));
+    let mut found: Vec<WrittenDate> = Vec::new();
     for window in words.windows(3) {
         let [
             (first, first_range),
@@ -139,7 +145,7 @@ pub(super) fn days(text: &str) -> Vec<Day> {
         let place = first_range.start..third_range.end;
         if found
             .last()
-            .is_some_and(|last| last.place.end > place.start)
+            .is_some_and(|last| last.range.end > place.start)
         {
             continue;
         }
@@ -155,34 +161,36 @@ pub(super) fn days(text: &str) -> Vec<Day> {
             && !before.ends_with(char::is_numeric);
         let named_month = |name: &str| {
             if name.starts_with(char::is_alphabetic) {
-                month(name)
+                parse_month(name)
             } else {
                 None
             }
         };
         let both = |day| (day, day);
 
-        let (day_first, month_first) = match (small(first), small(second)) {
-            (Some(left), Some(right)) if is_marked && is_alone => {
-                (date(third, right, left), date(third, left, right))
-            }
+        let (day_first, month_first) = match (parse_day_or_month(first), parse_day_or_month(second))
+        {
+            (Some(left), Some(right)) if is_marked && is_alone => (
+                plausible_date(third, right, left),
+                plausible_date(third, left, right),
+            ),
             (None, Some(month))
                 if is_marked && is_alone && first.len() == 4 && named_month(first).is_none() =>
             {
-                both(small(third).and_then(|day| date(first, month, day)))
+                both(parse_day_or_month(third).and_then(|day| plausible_date(first, month, day)))
             }
             (Some(day), None) if third.len() == 4 || is_marked => {
-                both(named_month(second).and_then(|number| date(third, number, day)))
+                both(named_month(second).and_then(|number| plausible_date(third, number, day)))
             }
             (None, Some(day)) if third.len() == 4 => {
-                both(named_month(first).and_then(|month| date(third, month, day)))
+                both(named_month(first).and_then(|month| plausible_date(third, month, day)))
             }
             _ => continue,
         };
 
         if day_first.is_some() || month_first.is_some() {
-            found.push(Day {
-                place,
+            found.push(WrittenDate {
+                range: place,
                 day_first,
                 month_first,
             });
@@ -191,14 +199,14 @@ pub(super) fn days(text: &str) -> Vec<Day> {
     found
 }
 
-fn small(number: &str) -> Option<u8> {
+fn parse_day_or_month(number: &str) -> Option<u8> {
     if number.len() > 2 {
         return None;
     }
     number.parse().ok()
 }
 
-fn date(year: &str, month: u8, day: u8) -> Option<Date> {
+fn plausible_date(year: &str, month: u8, day: u8) -> Option<Date> {
     let number = year.parse::<i16>().ok()?;
     let year = if year.len() == 2 {
         2000 + number

@@ -1,0 +1,141 @@
+//! The routes behind the screen of one peer: what goes on with it, and the values that a customer
+//! lends.
+
+use std::cmp::Reverse;
+
+use allod_api::{
+    ChosenOfferJson, DealingsJson, ListAgeChecks, PassOn, ReadLent, ReadLentJson, ReadValueJson,
+    ShowDealings, Time, to_texts,
+};
+use allod_formats::{json, offer};
+use allod_protocol::{
+    exchanges::offers,
+    model::purpose::Purpose,
+    operations::{checks::ListChecks, peer_overview::ReadPeerOverview},
+    step::command::{self, Mode, Page, Usage},
+};
+
+use crate::server::{
+    Api, Reply, Routes,
+    input::{parse_purpose, require_purpose},
+};
+
+/// A customer's choices are looked for among the standing offers, and so many of the newest others.
+const OFFERS_READ: usize = 200;
+
+pub fn routes() -> Routes {
+    routes!(
+        "peers",
+        [
+            dealings,
+            read_lent,
+            pass_on,
+            age_checks = |ListAgeChecks { name }| Ok(ListChecks(name))
+        ]
+    )
+}
+
+/// Handles `GET /v1/peers/{name}/dealings`.
+async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
+    let dealings = api.output(ReadPeerOverview(name.clone())).await?.into();
+    let chosen = if api.is_company() {
+        load_chosen_offers(&api, name).await?
+    } else {
+        Vec::new()
+    };
+    Ok(DealingsJson { chosen, ..dealings })
+}
+
+async fn load_chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
+    let person = api.output(command::Peer { name }).await?.id;
+    let page = Page {
+        limit: OFFERS_READ,
+        after: None,
+    };
+    let mut newest = api.output(offers::ListOffers(page)).await?;
+    if newest.next.is_some() {
+        // The page may lack some standing offers, so the complete list replaces those that it has.
+        newest
+            .items
+            .retain(|view| view.wish.is_some() || view.ended.is_some());
+        newest
+            .items
+            .extend(api.output(offers::ListStandingOffers).await?);
+    }
+
+    let mut chosen = Vec::new();
+    for view in newest.items {
+        let Some(choice) = view.chosen_by.iter().find(|choice| choice.person == person) else {
+            continue;
+        };
+        chosen.push(ChosenOfferJson {
+            offer: view.id.long(),
+            file: offer::write(&view.offer),
+            name: view.offer.name,
+            at: Time(choice.at),
+        });
+    }
+    chosen.sort_by_key(|offer| Reverse(offer.at));
+    Ok(chosen)
+}
+
+/// Handles `POST /v1/peers/{name}/read`.
+async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
+    let purposes = Some(vec![require_purpose(&request.purpose)?]);
+    let usage = Usage::Counted {
+        reason: request.reason,
+    };
+    read_lent_values(&api, request.name, purposes, usage).await
+}
+
+/// Handles `POST /v1/peers/{name}/passed`.
+async fn pass_on(api: Api, request: PassOn) -> Reply<ReadLentJson> {
+    let purpose = request.purpose.as_deref().map(parse_purpose).transpose()?;
+    let purposes = purpose.map(|purpose| vec![purpose]);
+    let usage = Usage::Passed {
+        to: request.to,
+        reason: request.reason,
+    };
+    read_lent_values(&api, request.name, purposes, usage).await
+}
+
+/// Reads what one customer lends for these purposes, or for any. `usage` is what the customer is
+/// notified of.
+async fn read_lent_values(
+    api: &Api,
+    name: String,
+    purposes: Option<Vec<Purpose>>,
+    usage: Usage,
+) -> Reply<ReadLentJson> {
+    let people = vec![api.output(command::Peer { name }).await?.id];
+    let read = api
+        .output(command::ReadPeople {
+            people,
+            purposes,
+            usage,
+        })
+        .await?;
+    let is_cut = read.iter().any(|person| person.is_truncated);
+    let mut answer = ReadLentJson {
+        values: Vec::new(),
+        live: Vec::new(),
+        is_cut,
+    };
+
+    for loan in read.into_iter().flat_map(|person| person.grants) {
+        if loan.mode == Mode::Reference {
+            answer.live.extend(to_texts(loan.selectors));
+        }
+        for (record, fields) in loan.records {
+            for (name, value) in fields {
+                answer.values.push(ReadValueJson {
+                    path: record.field(name).to_string(),
+                    r#type: value.value_type().into(),
+                    value: json::to_json(&value),
+                    as_of: loan.as_of.and_then(Time::unless_never),
+                });
+            }
+        }
+    }
+    Ok(answer)
+}

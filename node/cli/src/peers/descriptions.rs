@@ -1,0 +1,214 @@
+//! Sentences about a peer that the commands of other features print.
+
+use allod_api::{
+    CheckDomain, CopyAccess, DomainJson, DomainState, MaybeTime, PeerJson, ProblemJson, ShowPeer,
+    UntoldJson,
+};
+use allod_formats::time_text;
+use allod_messages::delivery::Progress;
+use allod_messages::plain;
+use allod_protocol::{
+    model::refusal::Refusal, peer::petname::strip_badges, step::command::PeerState,
+};
+
+use super::doubts;
+use crate::terminal::{
+    CliResult, Session,
+    formatting::{describe_selectors, format_day_in, print_with_hint, safe_text},
+    screen::{format_local_time, has_message, labelled, print, print_message, translate, zone},
+};
+
+/// Returns what a peer calls itself and what was checked, for a column or line that has its own
+/// label.
+#[must_use]
+pub fn describe_claimed_name(peer: &PeerJson) -> String {
+    if let Some(checked) = describe_domain_check(peer.domain_to_show()) {
+        return format!("{}. {checked}", claimed_name(peer));
+    }
+
+    let name = claimed_name(peer);
+    if name.is_empty() {
+        return name;
+    }
+    translate(msg!("calls-itself", name))
+}
+
+/// Returns the result of a check, such as "Its web site is shop.example, checked today."
+fn describe_domain_check(domain: Option<&DomainJson>) -> Option<String> {
+    let domain = domain?;
+    let day = format_day_in(domain.checked.timestamp(), zone());
+    let is_today = day == format_day_in(Some(time_text::now()), zone());
+    let id = domain.message_id(is_today)?;
+    Some(translate(msg!(id, site = domain.site(), day)))
+}
+
+/// The peer's own name, without marks that pretend that it was verified.
+fn claimed_name(peer: &PeerJson) -> String {
+    strip_badges(&peer.calls_itself)
+}
+
+/// Returns what a peer calls itself, and the result of its domain check or that there was none.
+/// This must follow the peer's name wherever a person decides about it.
+#[must_use]
+pub fn describe_identity(peer: &PeerJson) -> String {
+    let mut name = claimed_name(peer);
+    if name.is_empty() {
+        name = safe_text(&peer.peer);
+    }
+
+    match describe_domain_check(peer.domain_to_show()) {
+        Some(checked) => format!("{} {checked}", translate(msg!("domain-name", name))),
+        None => translate(msg!("unproven", name)),
+    }
+}
+
+/// Works like [`describe_identity`], but looks the peer up by its petname.
+pub async fn fetch_identity_description(session: &Session, name: &str) -> String {
+    // A peer that can't be looked up counts as unproven.
+    match fetch_with_domain_check(session, name).await {
+        Ok(peer) => describe_identity(&peer),
+        Err(_) => translate(msg!("unproven", name)),
+    }
+}
+
+/// Fetches a peer, and waits for the first check of its domain to end.
+async fn fetch_with_domain_check(session: &Session, name: &str) -> CliResult<PeerJson> {
+    let peer = session.call(ShowPeer::new(name)).await?;
+    if peer
+        .domain
+        .as_ref()
+        .is_some_and(|domain| domain.state == DomainState::Checking)
+    {
+        return session.call(CheckDomain::new(name)).await;
+    }
+    Ok(peer)
+}
+
+/// The line that introduces a peer.
+pub fn introduce(peer: &PeerJson) -> String {
+    let named = translate(msg!("about-peer", peer = &peer.peer));
+    format!("{named} {}", describe_identity(peer))
+}
+
+/// Refuses a new grant as the node would, before the person is asked to confirm it.
+pub fn require_can_receive_grant(peer: &PeerJson) -> CliResult {
+    let PeerJson {
+        state, knows_newer, ..
+    } = peer;
+    let doubt = doubts::overriding_state(&peer.doubts);
+    let peer = plain(&peer.peer);
+    let refusal = match state.known() {
+        _ if doubt == Some("paused") => Refusal::PeerPaused { peer },
+        _ if doubt.is_some() => Refusal::Contested { peer },
+        Some(PeerState::Pending) => Refusal::PeerPending { peer },
+        Some(PeerState::Closed) => Refusal::PeerClosed { peer },
+        Some(PeerState::Frozen) if *knows_newer => Refusal::OlderCopy { peer },
+        Some(PeerState::Frozen) => Refusal::Forked { peer },
+        Some(PeerState::Restored) => Refusal::PeerRestored { peer },
+        _ => return Ok(()),
+    };
+    Err(refusal.into())
+}
+
+/// Formats a problem with its time, and with its peer if it names one.
+pub fn describe_problem(problem: Option<&ProblemJson>) -> String {
+    let Some(problem) = problem else {
+        return String::new();
+    };
+
+    let mut text = if has_message(&problem.id) {
+        translate(&problem.id)
+    } else {
+        problem.message.clone()
+    };
+    if text.is_empty() {
+        return text;
+    }
+
+    let peer = safe_text(&problem.peer);
+    if !peer.is_empty() {
+        text = labelled(peer, text);
+    }
+    let at = format_local_time(&problem.at);
+    if !at.is_empty() {
+        text = format!("{text} ({at})");
+    }
+    text
+}
+
+/// Prints a revocation that has not reached the peer, if there is one, and what to do about it.
+/// With `details` it can say more about the cause.
+pub fn print_undelivered_revocation(
+    peer: &str,
+    untold: Option<&UntoldJson>,
+    details: Option<&PeerJson>,
+) -> CliResult {
+    let Some(untold) = untold else { return Ok(()) };
+
+    let mut progress = Progress::from_undelivered(untold);
+    let mut markets: &[String] = &[];
+    if let Some(details) = details {
+        progress = progress.with_peer_state(details);
+        markets = &details.markets;
+    }
+    let status = if progress.is_unreached() {
+        msg!("peer-untold-away", since = untold.since)
+    } else {
+        progress.revocation_message(peer, markets)
+    };
+
+    let things = if untold.everything {
+        translate("revoke-anything")
+    } else {
+        describe_selectors(&untold.selectors)
+    };
+    print_with_hint(msg!(
+        progress.undelivered_id(),
+        peer,
+        things,
+        status = translate(status),
+        reading = CopyAccess::at(time_text::now(), untold.readable_until).as_str(),
+        until = format_local_time(&untold.readable_until)
+    ))
+}
+
+/// Prints the doubts about a peer. Once the peer has received a sweep, another is not advised.
+pub fn print_peer_doubts(name: &str, details: &PeerJson) -> CliResult {
+    let Some(day) = details.all_taken_back else {
+        return doubts::print_doubts(name, &details.doubts);
+    };
+
+    for doubt in &details.doubts {
+        if doubt.id == "doubt-we-are-older" {
+            print_with_hint(msg!("older-copy", peer = name))?;
+        } else {
+            print_with_hint(doubts::doubt_message(name, doubt))?;
+        }
+    }
+    print_message(msg!("loans-all-taken-back", peer = name, day))
+}
+
+/// Prints that a company may have lost the relationship, what that means, and what to do about it.
+pub fn warn_if_unrecognised(details: &PeerJson) -> CliResult {
+    let peer = &details.peer;
+    let Some(notice) = &details.unrecognised else {
+        return Ok(());
+    };
+
+    let is_open = details.state != PeerState::Closed;
+    let title = translate(msg!("unrecognised-title", peer));
+    let reason = translate(msg!("unrecognised-why", peer, since = notice.since));
+    print(&format!("{title}. {reason}"))?;
+    if notice.has_loans {
+        print_message(msg!("unrecognised-loans", peer))?;
+    }
+    if notice.has_request {
+        print_message(msg!("unrecognised-request", peer))?;
+    }
+
+    match &notice.successor {
+        _ if !is_open => Ok(()),
+        Some(successor) => print_with_hint(msg!("unrecognised-successor", peer, successor)),
+        None => print_with_hint(msg!("unrecognised-connect", peer)),
+    }
+}

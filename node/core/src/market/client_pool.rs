@@ -1,0 +1,88 @@
+//! The clients that a running node shares, so that connections to a market are reused and all
+//! callers learn when it is unreachable.
+
+use std::{
+    collections::HashMap,
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use allod_protocol::model::market::{MarketAccess, MarketUrl, NamedBy};
+use tokio::sync::watch;
+
+use super::client::MarketClient;
+use crate::{
+    lease::Lease,
+    system::{Environment, locked},
+};
+
+/// Strangers name markets too. Beyond this many, the clients of those are dropped.
+const CACHED_MAX: usize = 64;
+
+/// One client for each market. Clones share them.
+#[derive(Clone)]
+pub struct ClientPool {
+    cached: Arc<Mutex<HashMap<MarketAccess, MarketClient>>>,
+    changed: watch::Sender<()>,
+    lease: Lease,
+    environment: &'static dyn Environment,
+}
+
+impl ClientPool {
+    /// Clients whose calls wait for this lease.
+    #[must_use]
+    pub fn new(environment: &'static dyn Environment, lease: Lease) -> Self {
+        Self {
+            cached: Arc::default(),
+            changed: watch::Sender::default(),
+            lease,
+            environment,
+        }
+    }
+
+    /// The client for this market. It contacts nobody yet.
+    #[must_use]
+    pub fn get(&self, access: &MarketAccess) -> MarketClient {
+        let mut cached = locked(&self.cached);
+        if cached.len() >= CACHED_MAX && !cached.contains_key(access) {
+            cached.retain(|known, _| known.named_by != NamedBy::Others);
+        }
+        cached
+            .entry(access.clone())
+            .or_insert_with(|| {
+                MarketClient::with_lease(self.environment, access, self.lease.clone())
+            })
+            .clone()
+    }
+
+    /// Whether the last call to this market failed, and ended within this time. It contacts nobody.
+    #[must_use]
+    pub fn is_silent(&self, market: &MarketUrl, within: Duration) -> bool {
+        let cached = locked(&self.cached);
+        cached
+            .values()
+            .any(|client| client.url() == market && client.answered_within(within) == Some(false))
+    }
+
+    /// Drops the clients for which `keep` is false, with their connections and proxy passwords, and
+    /// wakes the subscribers.
+    pub fn retain(&self, keep: impl Fn(&MarketAccess) -> bool) {
+        locked(&self.cached).retain(|access, _| keep(access));
+        self.changed.send_replace(());
+    }
+
+    /// Ends all contact: drops every client, and cuts the calls of those who still hold one.
+    pub fn shut_down(&self) {
+        for (_, client) in locked(&self.cached).drain() {
+            client.shut_down();
+        }
+        self.changed.send_replace(());
+    }
+
+    /// Subscribes to a market being added, changed or removed, and to the node being locked or
+    /// unlocked.
+    #[must_use]
+    pub fn subscribe(&self) -> watch::Receiver<()> {
+        self.changed.subscribe()
+    }
+}

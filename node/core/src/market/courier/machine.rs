@@ -1,0 +1,481 @@
+//! The courier's decisions, without a clock or a network.
+//!
+//! [`Courier::handle_order`] and [`Courier::handle_outcome`] take what came in.
+//! [`Courier::advance`] must follow each, and says when it must run next. What should go out
+//! collects in [`Courier::out`].
+
+use std::{
+    collections::{BTreeMap, HashSet},
+    time::Duration,
+};
+
+use allod_protocol::{
+    model::{
+        id::OutboundId,
+        limits::KEPT_SMALL_BYTES,
+        market::{BoxName, MarketAccess, MarketUrl},
+    },
+    step::{
+        effect::{BoxAudience, MarketAction, OwnBox},
+        event::Event,
+    },
+    wire::{
+        frame::{Frame, LinkEnd, Part},
+        post::Post,
+    },
+};
+use rand_core::CryptoRng;
+
+use super::{
+    dials::{Dials, DirectDial},
+    limits::{ITEMS_MAX, PENDING_EVENTS_MAX},
+    link::{BoxLink, LinkStage},
+    links::Links,
+    mailboxes::{MarketLost, MarketState},
+    messages::{BoxPair, Call, Order, Outcome, Output, PostOrigin},
+};
+use crate::{
+    market::{client::MarketError, json::ReadResponse},
+    system::Instant,
+};
+
+const SLEEP_MAX: Duration = Duration::from_secs(3_600);
+
+/// The courier's state machine.
+pub struct Courier {
+    pub out: Output,
+    markets: BTreeMap<MarketUrl, MarketState>,
+    links: Links,
+    dials: Dials,
+    /// How many markets have yet to answer for each kept post that none has stored.
+    pending_answers: BTreeMap<OutboundId, usize>,
+    /// The kept posts that are on their way to a box, or wait for the one before them.
+    uploads: Vec<Upload>,
+    rng: Box<dyn CryptoRng + Send>,
+}
+
+/// One kept post for one box. An older post that arrived later would replace a revocation, so they
+/// go in turn.
+struct Upload {
+    outbound_id: OutboundId,
+    market: MarketAccess,
+    to: BoxName,
+    slot: Option<[u8; 16]>,
+    /// Its bytes, until it is sent.
+    unsent: Option<Vec<u8>>,
+}
+
+impl Upload {
+    fn is_for(&self, market: &MarketUrl, to: BoxName) -> bool {
+        self.market.url == *market && self.to == to
+    }
+}
+
+impl Courier {
+    pub fn new(rng: Box<dyn CryptoRng + Send>) -> Self {
+        Self {
+            out: Output::default(),
+            markets: BTreeMap::new(),
+            links: Links::default(),
+            dials: Dials::default(),
+            pending_answers: BTreeMap::new(),
+            uploads: Vec::new(),
+            rng,
+        }
+    }
+
+    /// Handles an order of the engine's thread.
+    pub fn handle_order(&mut self, order: Order, now: Instant) {
+        match order {
+            Order::Errand(errand) => self.handle_errand(errand, now),
+            Order::Command(command) => self.links.handle_command(command, now, &mut self.out),
+            Order::Dialled { outbound_id, is_up } => {
+                self.dials.on_direct_dial_ended(outbound_id, is_up, now)
+            }
+            Order::NetworkChanged => {
+                for place in self.markets.values_mut() {
+                    place.restart_reads(now, &mut self.out);
+                }
+                for link in self.links.0.values_mut() {
+                    link.schedule_ping(now);
+                }
+            }
+        }
+    }
+
+    fn handle_errand(&mut self, errand: MarketAction, now: Instant) {
+        match errand {
+            MarketAction::Dial {
+                outbound_id,
+                addresses,
+                boxes,
+            } => {
+                let routes = boxes
+                    .into_iter()
+                    .map(|route| (route, self.random_end()))
+                    .collect();
+                let direct = if addresses.is_empty() {
+                    DirectDial::NoAddresses
+                } else {
+                    DirectDial::Running
+                };
+                self.dials.start(outbound_id, direct, routes, now);
+            }
+            MarketAction::Open(own_box) => self.open_box(own_box, now),
+            MarketAction::Close(OwnBox { market, secret, .. }) => {
+                self.dials.on_box_closed(&market.url, secret.name());
+                market_state(&mut self.markets, &market, now).close_box(&secret, now);
+            }
+            MarketAction::Store {
+                outbound_id,
+                boxes,
+                post,
+            } => self.queue_kept_post(outbound_id, boxes, &post),
+        }
+    }
+
+    fn open_box(&mut self, own_box: OwnBox, now: Instant) {
+        let OwnBox {
+            market,
+            secret,
+            audience: serves,
+        } = own_box;
+        let state = market_state(&mut self.markets, &market, now);
+        if state.access != market {
+            // Nothing more may take the old route, which may be the one without a proxy.
+            self.links.abort_at(&market.url, &mut self.out);
+            self.dials.on_market_lost(&market.url, now);
+            state.access = market;
+            state.restart_reads(now, &mut self.out);
+        }
+        state.open_box(&secret, serves, now, &mut self.out);
+    }
+
+    /// Queues a kept post for each of these boxes. It replaces an unsent one for the same slot.
+    fn queue_kept_post(
+        &mut self,
+        outbound_id: OutboundId,
+        boxes: Vec<(MarketAccess, BoxName)>,
+        post: &[u8],
+    ) {
+        if boxes.is_empty() {
+            self.out.events.push_back(Event::Failed { outbound_id });
+            return;
+        }
+
+        self.pending_answers.insert(outbound_id, boxes.len());
+        let slot = match Post::decode(post) {
+            Ok(Post::Kept { slot, .. }) => Some(slot),
+            _ => None,
+        };
+
+        for (market, to) in boxes {
+            let is_replaced = |older: &mut Upload| {
+                older.is_for(&market.url, to) && older.slot == slot && older.unsent.is_some()
+            };
+            let replaced: Vec<Upload> = self.uploads.extract_if(.., is_replaced).collect();
+            for older in replaced {
+                self.count_failed_upload(older.outbound_id);
+            }
+
+            self.uploads.push(Upload {
+                outbound_id,
+                market: market.clone(),
+                to,
+                slot,
+                unsent: Some(post.to_vec()),
+            });
+            self.start_next_upload(&market.url, to);
+        }
+    }
+
+    /// Sends the oldest post for this box, unless it is on its way.
+    fn start_next_upload(&mut self, market: &MarketUrl, to: BoxName) {
+        if let Some(first) = self
+            .uploads
+            .iter_mut()
+            .find(|upload| upload.is_for(market, to))
+            && let Some(post) = first.unsent.take()
+        {
+            let sender = PostOrigin::KeptPost(first.outbound_id);
+            self.out
+                .calls
+                .push((first.market.clone(), Call::Post { to, post, sender }));
+        }
+    }
+
+    /// Notifies the engine if this is the first market that stored the kept post.
+    fn count_stored_upload(&mut self, outbound_id: OutboundId) {
+        if self.pending_answers.remove(&outbound_id).is_some() {
+            self.out.events.push_back(Event::PostStored { outbound_id });
+        }
+    }
+
+    /// Notifies the engine if this was the last market that could have stored the kept post.
+    fn count_failed_upload(&mut self, outbound_id: OutboundId) {
+        match self.pending_answers.remove(&outbound_id) {
+            None => {}
+            Some(1) => self.out.events.push_back(Event::Failed { outbound_id }),
+            Some(remaining) => {
+                self.pending_answers.insert(outbound_id, remaining - 1);
+            }
+        }
+    }
+
+    /// Handles the outcome of a call to a market.
+    pub fn handle_outcome(&mut self, market: &MarketUrl, outcome: Outcome, now: Instant) {
+        match outcome {
+            Outcome::Posted { sender, posted } => self.on_posted(market, sender, &posted, now),
+            Outcome::Opened { name, opened } => {
+                if let Some(state) = self.markets.get_mut(market) {
+                    state.on_opened(name, &opened, now, &mut self.out);
+                }
+            }
+            Outcome::Read { number, mail } => self.on_read(market, number, mail, now),
+            Outcome::Closed => {}
+        }
+    }
+
+    fn on_read(
+        &mut self,
+        market: &MarketUrl,
+        number: u64,
+        mail: Result<ReadResponse, MarketError>,
+        now: Instant,
+    ) {
+        let Some(state) = self.markets.get_mut(market) else {
+            return;
+        };
+
+        let pages = match state.on_read(number, mail, now, &mut self.out) {
+            Ok(pages) => pages,
+            Err(MarketLost) => {
+                tracing::debug!("a market does not answer");
+                self.links.abort_at(market, &mut self.out);
+                self.dials.on_market_lost(market, now);
+                return;
+            }
+        };
+
+        let items = pages
+            .iter()
+            .flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
+        for (name, item) in items.take(ITEMS_MAX) {
+            if let Some(post) = item.decode_body() {
+                self.on_post_received(market, name, post, now);
+            }
+        }
+    }
+
+    fn on_posted(
+        &mut self,
+        market: &MarketUrl,
+        sender: PostOrigin,
+        result: &Result<(), MarketError>,
+        now: Instant,
+    ) {
+        match sender {
+            PostOrigin::Link(link) => {
+                if let Some(link) = self.links.0.get_mut(&link) {
+                    link.on_posted(result.is_ok(), &mut self.out);
+                }
+            }
+            PostOrigin::Dial(end) => {
+                if let Err(error) = result {
+                    self.dials.on_post_failed(end, error, now);
+                }
+            }
+            PostOrigin::KeptPost(outbound_id) => {
+                match result {
+                    Ok(()) => self.count_stored_upload(outbound_id),
+                    Err(_) => self.count_failed_upload(outbound_id),
+                }
+                self.finish_upload(market, outbound_id);
+            }
+            PostOrigin::Nobody => {}
+        }
+    }
+
+    /// Removes an upload whose call has ended, and starts the next one for its box.
+    fn finish_upload(&mut self, market: &MarketUrl, outbound_id: OutboundId) {
+        let position = self
+            .uploads
+            .iter()
+            .position(|upload| upload.outbound_id == outbound_id && upload.market.url == *market);
+        if let Some(index) = position {
+            let finished = self.uploads.remove(index);
+            self.start_next_upload(market, finished.to);
+        }
+    }
+
+    /// Handles a post that was found in one of our boxes.
+    fn on_post_received(&mut self, market: &MarketUrl, own: BoxName, post: Vec<u8>, now: Instant) {
+        let Some(state) = self.markets.get(market) else {
+            return;
+        };
+
+        let serves = state.boxes.get(&own).and_then(|mailbox| mailbox.serves);
+        match (Post::decode(&post), serves) {
+            (Ok(Post::Kept { .. }), Some(BoxAudience::Peer(peer))) => {
+                self.out.events.push_back(Event::Collected { peer, post });
+            }
+            (Ok(Post::Kept { .. }), Some(BoxAudience::Counter))
+                if post.len() <= KEPT_SMALL_BYTES =>
+            {
+                self.out
+                    .events
+                    .push_back(Event::CollectedAtCounter { post });
+            }
+            (Ok(Post::Frame(bytes)), serves) => {
+                let Ok(frame) = Frame::decode(&bytes) else {
+                    return;
+                };
+
+                let way = BoxPair {
+                    market: state.access.clone(),
+                    own,
+                    peer: frame.reply,
+                };
+                if let Some(frame) = self.links.receive(&way, frame, now, &mut self.out) {
+                    self.on_frame_without_link(&way, &frame, serves, now);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Handles a frame that belongs to no link: a call, the answer to one of ours, or a leftover.
+    fn on_frame_without_link(
+        &mut self,
+        way: &BoxPair,
+        frame: &Frame,
+        serves: Option<BoxAudience>,
+        now: Instant,
+    ) {
+        let ends = [frame.to, frame.from];
+        if frame.part == Part::Close {
+            return self.dials.on_refused(way, frame.to);
+        }
+
+        if frame.part == Part::Opened
+            && self.links.has_capacity()
+            && let Some(outbound_id) = self.dials.on_opened(way, frame.to)
+        {
+            let link = BoxLink::new(way.clone(), ends, LinkStage::Stranger, now, &mut self.out);
+            self.out.events.push_back(Event::LinkUp {
+                link: link.id,
+                outbound_id: Some(outbound_id),
+            });
+            self.links.0.insert(link.id, link);
+            return;
+        }
+
+        if !self.take_reply_token(way, frame.part, now) {
+            return;
+        }
+
+        let offered_ends = [self.random_end(), frame.from];
+        let is_accepted = frame.part == Part::Open
+            && serves.is_some_and(|serves| {
+                self.links
+                    .accept_open(way, offered_ends, serves, now, &mut self.out)
+            });
+        if !is_accepted {
+            self.out
+                .post_frame(way, ends, Part::Close, Vec::new(), PostOrigin::Nobody);
+        }
+    }
+
+    /// Counts a frame without a link against the rate limit of our box, and returns whether it may
+    /// be answered.
+    fn take_reply_token(&mut self, way: &BoxPair, part: Part, now: Instant) -> bool {
+        let state = self.markets.get_mut(&way.market.url);
+        let Some(mailbox) = state.and_then(|state| state.boxes.get_mut(&way.own)) else {
+            return false;
+        };
+
+        if part == Part::Open {
+            mailbox.open_limit.try_take(now)
+        } else {
+            mailbox.stray_limit.try_take(now)
+        }
+    }
+
+    /// Does what is due, and returns when to come back at the latest.
+    pub fn advance(&mut self, now: Instant) -> Instant {
+        let Self {
+            out,
+            markets: places,
+            links,
+            dials,
+            ..
+        } = self;
+        dials.advance(now, out, |route, way| {
+            let state = market_state(places, &route.market, now);
+            way.market = state.access.clone();
+            state.provide_reply_box(&route.reply, now)
+        });
+
+        // A link that ends frees its box, and a box that goes ends its links.
+        links.0.retain(|_, link| link.advance(now, out));
+        let ways = links
+            .0
+            .values()
+            .map(|link| &link.boxes)
+            .chain(dials.box_pairs());
+        let used: HashSet<_> = ways.map(|way| way.own).collect();
+        for state in places.values_mut() {
+            let closed = state.close_unused(&used, now, out);
+            for link in
+                links.matching_mut(|way| way.market == state.access && closed.contains(&way.own))
+            {
+                link.close(out);
+            }
+
+            state.open_missing(now, out);
+            if out.events.len() < PENDING_EVENTS_MAX {
+                state.read_idle_boxes(now, out);
+            }
+        }
+
+        links.0.retain(|_, link| link.advance(now, out));
+        places.retain(|_, state| !state.boxes.is_empty());
+
+        // A failed dial lets the engine serve lent values, which an unread kept post may revoke.
+        if !places
+            .values()
+            .any(|state| state.awaits_first_read(now, out))
+        {
+            dials.report_finished(out);
+        }
+        out.wake.take().unwrap_or(now + SLEEP_MAX)
+    }
+
+    /// Ends every link, dial and read. Only the last posts remain.
+    pub fn shut_down(&mut self) {
+        self.dials = Dials::default();
+        for link in self.links.0.values_mut() {
+            link.close(&mut self.out);
+        }
+        for state in std::mem::take(&mut self.markets).into_values() {
+            state.shut_down(&mut self.out);
+        }
+    }
+
+    fn random_end(&mut self) -> LinkEnd {
+        let mut end = LinkEnd::NONE;
+        self.rng.fill_bytes(&mut end.0);
+        end
+    }
+}
+
+/// The state of a market, which is created if there is none.
+fn market_state<'a>(
+    markets: &'a mut BTreeMap<MarketUrl, MarketState>,
+    market: &MarketAccess,
+    now: Instant,
+) -> &'a mut MarketState {
+    markets
+        .entry(market.url.clone())
+        .or_insert_with(|| MarketState::new(market.clone(), now))
+}

@@ -1,0 +1,169 @@
+//! The inputs and outputs of the courier's state machine.
+
+use std::{collections::VecDeque, time::Duration};
+
+use allod_protocol::{
+    model::{
+        id::{Exchange, Link, OutboundId},
+        market::{BoxName, BoxSecret, MarketAccess},
+    },
+    step::{
+        effect::{Channel, MarketAction},
+        event::Event,
+    },
+    wire::{
+        frame::{Frame, LinkEnd, Part},
+        post::Post,
+    },
+};
+
+use crate::{
+    market::{
+        client::MarketError,
+        json::{Opened, ReadResponse},
+    },
+    system::Instant,
+};
+
+/// An instruction from the engine's thread to the courier.
+pub enum Order {
+    Errand(MarketAction),
+    Command(LinkCommand),
+    /// The network's part of a dial has ended. The courier reports a failure, and the bridge a
+    /// success.
+    Dialled {
+        outbound_id: OutboundId,
+        is_up: bool,
+    },
+    NetworkChanged,
+}
+
+/// A command about a link or an exchange that goes through a market.
+pub enum LinkCommand {
+    Request {
+        outbound_id: OutboundId,
+        link: Link,
+        channel: Channel,
+        bytes: Vec<u8>,
+    },
+    Answer {
+        exchange: Exchange,
+        bytes: Vec<u8>,
+    },
+    Refuse {
+        exchange: Exchange,
+    },
+    Close {
+        link: Link,
+    },
+    Protect {
+        link: Link,
+    },
+}
+
+/// One request to a market.
+pub enum Call {
+    Read {
+        number: u64,
+        boxes: Vec<(BoxSecret, Option<String>)>,
+        wait: Duration,
+    },
+    Open(BoxSecret),
+    Close(BoxSecret),
+    Post {
+        to: BoxName,
+        post: Vec<u8>,
+        sender: PostOrigin,
+    },
+}
+
+/// Who waits for the outcome of a post.
+#[derive(Clone, Copy)]
+pub enum PostOrigin {
+    Link(Link),
+    Dial(LinkEnd),
+    KeptPost(OutboundId),
+    Nobody,
+}
+
+/// How a [`Call`] ended.
+pub enum Outcome {
+    Read {
+        number: u64,
+        mail: Result<ReadResponse, MarketError>,
+    },
+    Opened {
+        name: BoxName,
+        opened: Result<Opened, MarketError>,
+    },
+    Closed,
+    Posted {
+        sender: PostOrigin,
+        posted: Result<(), MarketError>,
+    },
+}
+
+/// Our box and the peer's box at one market.
+#[derive(Clone, PartialEq, Eq)]
+pub struct BoxPair {
+    pub market: MarketAccess,
+    pub own: BoxName,
+    pub peer: BoxName,
+}
+
+/// What the state machine wants done.
+#[derive(Default)]
+pub struct Output {
+    pub calls: Vec<(MarketAccess, Call)>,
+    /// The numbers of reads to interrupt.
+    pub cancelled_reads: Vec<u64>,
+    pub events: VecDeque<Event>,
+    /// The earliest time at which something is due.
+    pub wake: Option<Instant>,
+    last_number: u64,
+}
+
+impl Output {
+    /// A number that this courier has not used for a link, an exchange or a read.
+    pub fn next_number(&mut self) -> u64 {
+        self.last_number += 1;
+        self.last_number
+    }
+
+    /// Whether `deadline` has come. If not, the state machine is woken then.
+    pub fn is_due(&mut self, deadline: Instant, now: Instant) -> bool {
+        if deadline > now {
+            self.wake_at(deadline);
+        }
+        deadline <= now
+    }
+
+    /// Makes sure that the state machine is woken at this time or earlier.
+    pub fn wake_at(&mut self, time: Instant) {
+        self.wake = Some(self.wake.map_or(time, |wake| wake.min(time)));
+    }
+
+    /// Queues a frame for the peer's box. The ends are ours, then the peer's.
+    pub fn post_frame(
+        &mut self,
+        way: &BoxPair,
+        [from, to]: [LinkEnd; 2],
+        part: Part,
+        body: Vec<u8>,
+        sender: PostOrigin,
+    ) {
+        let frame = Frame {
+            to,
+            from,
+            reply: way.own,
+            part,
+            body,
+        };
+        let call = Call::Post {
+            to: way.peer,
+            post: Post::Frame(frame.encode()).encode(),
+            sender,
+        };
+        self.calls.push((way.market.clone(), call));
+    }
+}

@@ -1,0 +1,323 @@
+//! A preview of how a table was interpreted, with its first rows as written and as they would be
+//! imported.
+
+use allod_protocol::model::value::{Decimal, Type};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{
+    columns::Column,
+    drafts::RowDrafts,
+    map::{self, TableMap, Topic},
+    meter::ReadingSum,
+    money::AmountColumns,
+    table::{PAYMENT_TEXT_FIELDS, Table},
+};
+use crate::import::{ImportError, field_text};
+
+const ROWS_SHOWN: usize = 5;
+/// The most columns in a preview. The widest bank exports have about 50.
+const COLUMNS_SHOWN: usize = 100;
+const CELL_CHARS_SHOWN: usize = 60;
+
+/// How a table was understood, or would be.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = Table)]
+pub struct Understood {
+    /// What is only guessed. Nothing is imported while there is any.
+    pub unsure: Vec<Topic>,
+    /// Whether an earlier answer for tables of this shape was used.
+    pub remembered: bool,
+    /// All of it as a file for `--map`. The lines that are guesses end in `# ?`.
+    pub map: String,
+    /// The first hundred columns.
+    pub columns: Vec<ColumnSample>,
+    /// The first five payments, and the first that goes the other way if these all go one way.
+    pub rows: Vec<Payment>,
+    /// How many payments are money out.
+    pub paid: u64,
+    /// How many are money in, or zero.
+    pub received: u64,
+    /// The totals of a meter's readings.
+    #[serde(default)]
+    pub readings: Vec<ReadingSum>,
+}
+
+/// A column and its first cells.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = TableColumn)]
+pub struct ColumnSample {
+    /// Its title, cut to 60 characters. It is empty if the column has none.
+    pub title: String,
+    /// Whether a map can name the column by this title. Otherwise it takes the position.
+    pub is_named: bool,
+    /// `days`, `numbers`, `currencies`, `text` or `nothing`.
+    pub holds: String,
+    /// Its cells in the first five rows, cut likewise.
+    pub cells: Vec<String>,
+    /// All its different values, if they are few and short.
+    pub values: Vec<String>,
+}
+
+/// A row as it comes in.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = TablePayment)]
+pub struct Payment {
+    pub line: u64,
+    /// As `2026-03-14`; empty if it cannot be read.
+    pub date: String,
+    /// The counterparty, or else the description.
+    pub payee: String,
+    /// A decimal number, below zero for money out; empty if it cannot be read.
+    pub amount: String,
+    /// Empty if the file names none.
+    pub currency: String,
+}
+
+impl Understood {
+    /// The error for an ambiguous date or number in a file that is not a table.
+    pub(in crate::import) fn ambiguity_error(
+        topic: Topic,
+        cell: &str,
+        user_map: Option<&TableMap>,
+    ) -> ImportError {
+        let mut map = TableMap {
+            kind: None,
+            ..user_map.cloned().unwrap_or_default()
+        };
+        map.set_answer(topic, topic.answers().first().unwrap_or(&""));
+        let holds = if topic == Topic::Days {
+            "days"
+        } else {
+            "numbers"
+        }
+        .to_owned();
+
+        let column = ColumnSample {
+            title: String::new(),
+            is_named: false,
+            holds,
+            cells: vec![shorten(cell)],
+            values: Vec::new(),
+        };
+        let table = Self {
+            unsure: vec![topic],
+            map: map.to_text(&[topic]),
+            columns: vec![column],
+            ..Self::default()
+        };
+        ImportError::Unsure(Box::new(table))
+    }
+
+    /// Whether it has payments or readings to show.
+    #[must_use]
+    pub const fn has_preview(&self) -> bool {
+        !self.rows.is_empty() || !self.readings.is_empty()
+    }
+
+    /// The same table with the question what it measures, if electricity was only assumed.
+    #[must_use]
+    pub fn with_supply_unsure(&self) -> Option<Self> {
+        if !self.readings.iter().any(|sum| sum.assumed) {
+            return None;
+        }
+        let map = TableMap::parse(&self.map).ok()?;
+        Some(Self {
+            unsure: vec![Topic::Supply],
+            map: map.to_text(&[Topic::Supply]),
+            ..self.clone()
+        })
+    }
+
+    /// How a map names the column at this index.
+    #[must_use]
+    pub fn column_reference(&self, index: usize) -> map::Column {
+        match self.columns.get(index).filter(|column| column.is_named) {
+            Some(column) => map::Column::Title(column.title.clone()),
+            None => map::Column::Position(index + 1),
+        }
+    }
+
+    /// The index of the column that a map names, if it is among those shown.
+    #[must_use]
+    pub fn column_index(&self, column: &map::Column) -> Option<usize> {
+        match column {
+            map::Column::Title(title) => self
+                .columns
+                .iter()
+                .position(|column| map::plain_title(&column.title) == map::plain_title(title)),
+            map::Column::Position(position) => position
+                .checked_sub(1)
+                .filter(|index| *index < self.columns.len()),
+        }
+    }
+}
+
+/// Collapses whitespace, and keeps the first [`CELL_CHARS_SHOWN`] characters.
+fn shorten(cell: &str) -> String {
+    let words = cell
+        .split_whitespace()
+        .flat_map(|word| std::iter::once(' ').chain(word.chars()));
+    words.skip(1).take(CELL_CHARS_SHOWN).collect()
+}
+
+impl Table<'_> {
+    pub(super) fn preview(&self, drafts: &RowDrafts) -> Understood {
+        let count = if self.amount_reader.is_some() {
+            drafts.len()
+        } else {
+            0
+        };
+        let are_out: Vec<_> = drafts
+            .iter()
+            .take(count)
+            .map(|row| row.amount.is_some_and(Decimal::is_negative))
+            .collect();
+        let first = &are_out[..count.min(ROWS_SHOWN)];
+        let other_way = (first.len()..count).find(|later| !first.contains(&are_out[*later]));
+        let paid = are_out.iter().filter(|is_out| **is_out).count() as u64;
+        let columns = self.columns.iter().enumerate().take(COLUMNS_SHOWN);
+
+        let mut understood = Understood {
+            unsure: self.unsure.iter().copied().collect(),
+            remembered: self.is_remembered,
+            map: String::new(),
+            columns: columns
+                .map(|(index, column)| self.column_sample(index, column))
+                .collect(),
+            rows: (0..first.len())
+                .chain(other_way)
+                .map(|index| payment_preview(drafts, index))
+                .collect(),
+            paid,
+            received: count as u64 - paid,
+            readings: self.sums.clone(),
+        };
+        understood.map = self.complete_map(&understood).to_text(&understood.unsure);
+        understood
+    }
+
+    fn column_sample(&self, index: usize, column: &Column) -> ColumnSample {
+        let is_unique = self
+            .columns
+            .iter()
+            .filter(|other| other.plain_title == column.plain_title)
+            .count()
+            == 1;
+        let title = shorten(&column.title);
+        let holds = match &column.stats {
+            seen if seen.filled == 0 => "nothing",
+            seen if seen.fits_type(Type::Date) && !seen.may_be_money() => "days",
+            seen if seen.fits_type(Type::Decimal) => "numbers",
+            seen if seen.are_currencies() => "currencies",
+            _ => "text",
+        };
+        let cells = self
+            .sample
+            .iter()
+            .take(ROWS_SHOWN)
+            .map(|row| shorten(row.get(index).unwrap_or_default()));
+
+        ColumnSample {
+            is_named: is_unique
+                && !title.is_empty()
+                && map::plain_title(&title) == column.plain_title,
+            title,
+            holds: holds.to_owned(),
+            cells: cells.collect(),
+            values: column.stats.distinct_values().to_vec(),
+        }
+    }
+
+    /// The user's map together with the detected and guessed answers. Titles replace positions,
+    /// which may change.
+    fn complete_map(&self, preview: &Understood) -> TableMap {
+        let mut map = TableMap {
+            kind: Some(self.kind.clone()),
+            ..self.map.clone()
+        };
+        for column in map.columns.values_mut() {
+            if let Ok(index) = self.columns.resolve(column) {
+                *column = preview.column_reference(index);
+            }
+        }
+        if !self.columns.have_titles() {
+            map.header = Some(0);
+        }
+
+        if self.kind.as_str() == "consumption" {
+            for (topic, index) in [
+                (Topic::Date, self.date_column),
+                (Topic::Amount, self.columns.index_of("amount")),
+            ] {
+                if self.unsure.contains(&topic) {
+                    map.set_column(
+                        &topic.key(),
+                        Some(
+                            index
+                                .map_or(map::Column::NONE, |index| preview.column_reference(index)),
+                        ),
+                    );
+                }
+            }
+        }
+
+        if !self.holds_payments() {
+            return map;
+        }
+
+        let mut name = |field: &str, index: Option<usize>| {
+            let is_unsure = self.unsure.iter().any(|topic| topic.key() == field);
+            let column = index
+                .map(|index| preview.column_reference(index))
+                .or(is_unsure.then_some(map::Column::NONE));
+            if column.is_some() {
+                map.set_column(field, column);
+            }
+        };
+        name("date", self.date_column);
+        let payee = ["counterparty", "description"]
+            .into_iter()
+            .find(|field| self.columns.index_of(field).is_some());
+        name(
+            payee.unwrap_or("counterparty"),
+            payee.and_then(|field| self.columns.index_of(field)),
+        );
+        name("currency", self.columns.index_of("currency"));
+
+        match self.amount_reader.as_ref().map(|money| money.columns) {
+            Some(AmountColumns::Single {
+                amount,
+                direction: way,
+            }) => {
+                name("amount", Some(amount));
+                name("credit", None);
+                name("direction", way);
+            }
+            Some(AmountColumns::Split { debit, credit }) => {
+                name("debit", debit);
+                name("credit", credit);
+            }
+            None => name("amount", None),
+        }
+        map
+    }
+}
+
+fn payment_preview(drafts: &RowDrafts, index: usize) -> Payment {
+    let (draft, fields) = drafts.with_fields(index);
+    let text = |field: &str| field_text(&fields, field).as_deref().map(shorten);
+    Payment {
+        line: draft.line,
+        date: draft.day.unwrap_or_default().to_owned(),
+        payee: std::iter::once("counterparty")
+            .chain(PAYMENT_TEXT_FIELDS)
+            .find_map(text)
+            .unwrap_or_default(),
+        amount: draft
+            .amount
+            .map(|amount| amount.to_string())
+            .unwrap_or_default(),
+        currency: text("currency").unwrap_or_default(),
+    }
+}

@@ -1,0 +1,468 @@
+//! Identifies a mail's author from its headers.
+//!
+//! The author controls all of them except those that the provider adds; see
+//! [`super::authentication`].
+
+use std::{collections::HashSet, sync::LazyLock};
+
+use unicode_normalization::UnicodeNormalization;
+
+use super::{
+    Sender, alias,
+    authentication::{AuthenticationResults, Provider},
+    fields::{HeaderFields, Mailbox},
+};
+use crate::text::{plain, registered_domain};
+
+type WordSet = LazyLock<HashSet<&'static str>>;
+
+/// Mail providers at which anybody can have a mailbox, under any top-level domain.
+static PROVIDERS: WordSet = LazyLock::new(|| {
+    word_set(
+        "gmail googlemail outlook hotmail live msn yahoo ymail rocketmail aol icloud me mac \
+         proton protonmail pm tuta tutanota gmx web mail email mailbox posteo fastmail hey zoho \
+         zohomail yandex orange wanadoo free sfr neuf bbox numericable club-internet aliceadsl \
+         mailo laposte.net t-online freenet bluewin ik skynet telenet ziggo libero virgilio \
+         tiscali seznam wp onet btinternet sky virginmedia comcast verizon att sbcglobal qq 163 \
+         naver riseup disroot mailfence runbox startmail",
+    )
+});
+/// Services from whose domains many shops send their mail or their bills.
+static MAILERS: WordSet = LazyLock::new(|| {
+    word_set(
+        "brevosend brevo sendinblue mailin sender-sib mailchimp mailchimpapp mcsv mcdlv rsgsv \
+         mandrillapp shopify shopifyemail myshopify sendgrid mailgun mailjet amazonses \
+         sparkpostmail postmarkapp klaviyo klaviyomail ccsend constantcontact createsend \
+         mailerlite mlsend hubspotemail hs-send wixemails wixshoutout squarespace \
+         squarespace-mail substack beehiiv omnisend soundest getresponse aweber acemsend \
+         sarbacane zendesk freshdesk intuit xero stripe paypal squareup sumup pennylane qonto \
+         freshbooks waveapps sevdesk lexoffice zohoinvoice zohobooks simplelogin passmail \
+         passinbox anonaddy mozmail duck 33mail",
+    )
+});
+/// Role mailboxes that somebody reads.
+static STAFFED_MAILBOXES: WordSet = LazyLock::new(|| {
+    word_set(
+        "contact info support service serviceclient serviceclients customerservice hello bonjour \
+         help accueil privacy dpo",
+    )
+});
+/// Role mailboxes that only send.
+static AUTOMATED_MAILBOXES: WordSet = LazyLock::new(|| {
+    word_set(
+        "news newsletter notification notifications facture factures facturation billing invoice \
+         invoices order orders commande commandes account accounts marketing sales shop boutique",
+    )
+});
+/// Words around a company's name that are no part of it.
+static FILLERS: WordSet = LazyLock::new(|| {
+    word_set(
+        "service services client clients customer particuliers support team equipe lequipe \
+         newsletter news info facture factures billing noreply votre your mobile payments europe \
+         eu france fr com sa sas sarl gmbh ltd inc bv ab",
+    )
+});
+static PURCHASE_WORDS: WordSet = LazyLock::new(|| {
+    word_set(
+        "invoice bill receipt order parcel shipped dispatched booking ticket contract facture \
+         commande colis expédié expédiée réservation billet contrat échéance rechnung bestellung \
+         paket buchung",
+    )
+});
+
+/// The words among those that a friend hardly writes, unlike "ticket", "contract" or "Bill".
+const INVOICE_WORDS: [&str; 3] = ["invoice", "facture", "rechnung"];
+const NO_REPLY: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
+/// How the subject of a reply or of a forwarded mail begins.
+const REPLY_PREFIXES: [&str; 8] = ["re:", "re :", "aw:", "fw:", "fwd:", "tr:", "tr :", "wg:"];
+
+/// The most characters in a company's name.
+pub(super) const NAME_MAX_CHARS: usize = 60;
+
+fn word_set(list: &'static str) -> HashSet<&'static str> {
+    list.split_whitespace().collect()
+}
+
+#[cfg_attr(
+    target_pointer_width = "64",
+    expect(
+        clippy::large_enum_variant,
+        reason = "one value lives at a time, while its mail is read"
+    )
+)]
+pub(super) enum Author {
+    Company(Sender),
+    Person(String),
+    /// The mail is forged, spam, a bounce, or the person's own.
+    Ignored,
+}
+
+/// The comparison key of a name: its letters and digits, without case and accents.
+#[must_use]
+pub fn name_key(name: &str) -> String {
+    if name.is_ascii() {
+        return name
+            .chars()
+            .filter(char::is_ascii_alphanumeric)
+            .map(|letter| letter.to_ascii_lowercase())
+            .collect();
+    }
+    name.nfd()
+        .filter(|letter| letter.is_alphanumeric())
+        .flat_map(char::to_lowercase)
+        .collect()
+}
+
+/// The first label of a domain, such as `shop` of `shop.co.uk`. An address at a mail provider stays
+/// whole.
+#[must_use]
+pub fn first_label(sender: &str) -> &str {
+    match sender.split_once('.') {
+        Some((label, _)) if !sender.contains('@') => label,
+        _ => sender,
+    }
+}
+
+/// Whether anybody can have a mailbox at this registered domain.
+#[must_use]
+pub fn is_provider(domain: &str) -> bool {
+    PROVIDERS.contains(first_label(domain)) || PROVIDERS.contains(domain)
+}
+
+/// Whether this registered domain is a service's, through which anybody can send mail.
+#[must_use]
+pub fn is_mailing_service(domain: &str) -> bool {
+    MAILERS.contains(first_label(domain))
+}
+
+/// Whether a word like "SAS" or "Newsletter" can be left out of a company's name.
+#[must_use]
+pub fn is_filler(word: &str) -> bool {
+    FILLERS.contains(name_key(word).as_str())
+}
+
+/// The key of a name without the "SAS", "Europe" or ".com" at its end.
+#[must_use]
+pub fn short_name_key(name: &str) -> String {
+    match name.rsplit_once([' ', '.']) {
+        Some((rest, last)) if is_filler(last) => short_name_key(rest),
+        _ => name_key(name),
+    }
+}
+
+pub(super) fn is_mail(bytes: &[u8]) -> bool {
+    HeaderFields::parse(bytes).get("from").is_some()
+}
+
+/// The author of a mail, or `None` if the bytes are not a mail.
+pub(super) fn parse_author(mail: &[u8]) -> Option<Author> {
+    let fields = HeaderFields::parse(mail);
+    fields.get("from")?;
+    let results = AuthenticationResults::parse(&fields, None);
+    Some(classify_author(&fields, &results, None).unwrap_or(Author::Ignored))
+}
+
+/// Decides whether a company or a private person wrote a mail. Returns `None` for a mail that is
+/// ignored. `provider` is known for a connected mail account, and not for an archive.
+pub(super) fn classify_author(
+    fields: &HeaderFields<'_>,
+    results: &AuthenticationResults,
+    provider: Option<&Provider>,
+) -> Option<Author> {
+    let outer = fields.mailbox("from")?;
+    let original = alias::original_sender(fields);
+    let (_, outer_host) = outer.address.rsplit_once('@')?;
+    let is_confirmed = results.confirm(registered_domain(outer_host)?)? && original.is_none();
+
+    let mailbox = original.unwrap_or(outer);
+    let evidence = AuthorEvidence::new(fields, &mailbox, provider)?;
+    if evidence.is_ignored(fields) {
+        return None;
+    }
+    if evidence.is_private_person(fields, provider) {
+        return Some(Author::Person(evidence.display_name));
+    }
+    Some(Author::Company(evidence.into_sender(
+        fields,
+        results,
+        is_confirmed,
+    )))
+}
+
+/// What the address, the display name and the subject of a mail say about its author.
+struct AuthorEvidence<'m> {
+    address: &'m str,
+    host: &'m str,
+    /// The registered domain of `host`.
+    domain: &'m str,
+    /// The [`name_key`] of the part before the `@`.
+    local_key: String,
+    /// The name that is shown, or the address if there is none.
+    display_name: String,
+    /// The part of the display name that spells out the domain.
+    domain_name: Option<String>,
+    /// In lower case.
+    subject: String,
+    is_bulk: bool,
+    is_discussion: bool,
+    /// Whether it is a role mailbox that somebody reads.
+    is_staffed: bool,
+    /// Whether it is a role mailbox that only sends.
+    is_automated: bool,
+    /// Whether neither the mailbox nor bulk headers suggest a company.
+    seems_personal: bool,
+    /// Whether the user's own address is at the same domain.
+    is_neighbour: bool,
+    /// Whether anybody can have an address at this host.
+    is_at_provider: bool,
+    /// Whether such a provider wrote the mail itself.
+    is_provider_itself: bool,
+}
+
+impl<'m> AuthorEvidence<'m> {
+    /// Returns `None` if the address has no registered domain.
+    fn new(
+        fields: &HeaderFields<'_>,
+        mailbox: &'m Mailbox,
+        provider: Option<&Provider>,
+    ) -> Option<Self> {
+        let (local, host) = mailbox.address.rsplit_once('@')?;
+        let domain = registered_domain(host)?;
+        let local_key = name_key(local);
+        let name: String = plain(&mailbox.name)
+            .trim()
+            .chars()
+            .take(NAME_MAX_CHARS)
+            .collect();
+
+        // A discussion list puts its bulk headers on what people write.
+        let is_discussion = fields.lowercase("list-post").contains("mailto:");
+        let is_bulk = fields.get("list-unsubscribe").is_some()
+            || fields.get("list-id").is_some()
+            || (fields.lowercase("precedence") == "bulk"
+                && fields.lowercase("auto-submitted") != "auto-replied");
+        let is_staffed = STAFFED_MAILBOXES.contains(local_key.as_str());
+        let is_automated = AUTOMATED_MAILBOXES.contains(local_key.as_str())
+            || NO_REPLY.iter().any(|word| local_key.contains(word));
+        let seems_personal = !is_staffed && !is_automated && (!is_bulk || is_discussion);
+        let domain_name = find_domain_in_name(&name, domain)
+            .filter(|name| !seems_personal || name_key(name) == name_key(first_label(domain)));
+
+        // A provider keeps `no-reply` for itself, but gives `noreply.kevin` or `in.fo` to anybody.
+        let is_reserved = STAFFED_MAILBOXES.contains(local)
+            || AUTOMATED_MAILBOXES.contains(local)
+            || NO_REPLY.contains(&local.replace(['-', '_'], "").as_str());
+        let is_provider_itself = is_reserved && (domain_name.is_some() || name.is_empty());
+        let is_neighbour = provider.is_some_and(|provider| provider.is_own_domain(domain));
+        let display_name = if name_key(&name).is_empty() {
+            mailbox.address.clone()
+        } else {
+            name
+        };
+
+        Some(Self {
+            address: &mailbox.address,
+            host,
+            domain,
+            local_key,
+            display_name,
+            domain_name,
+            subject: fields.lowercase("subject"),
+            is_bulk,
+            is_discussion,
+            is_staffed,
+            is_automated,
+            seems_personal,
+            is_neighbour,
+            is_at_provider: host == domain && (is_provider(domain) || is_neighbour),
+            is_provider_itself,
+        })
+    }
+
+    /// Whether the mail is a bounce, spam, or the user's own.
+    fn is_ignored(&self, fields: &HeaderFields<'_>) -> bool {
+        let is_ignored_folder = |folder: &str| {
+            matches!(
+                folder.trim(),
+                "spam" | "sent" | "drafts" | "envoyé" | "messages envoyés"
+            )
+        };
+        matches!(self.local_key.as_str(), "mailerdaemon" | "postmaster")
+            || fields.lowercase("x-spam-flag") == "yes"
+            || fields
+                .lowercase("x-gmail-labels")
+                .split(',')
+                .any(is_ignored_folder)
+    }
+
+    fn subject_words(&self) -> impl Iterator<Item = &str> {
+        self.subject.split(|letter: char| !letter.is_alphabetic())
+    }
+
+    fn is_about_purchase(&self) -> bool {
+        self.subject_words()
+            .any(|word| PURCHASE_WORDS.contains(word))
+    }
+
+    fn is_private_person(&self, fields: &HeaderFields<'_>, provider: Option<&Provider>) -> bool {
+        if !self.seems_personal {
+            return false;
+        }
+
+        // A relative writes from work under their own name. So does a firm's clerk, but then about
+        // a bill or a contract.
+        let is_reply = REPLY_PREFIXES
+            .iter()
+            .any(|prefix| self.subject.starts_with(prefix));
+        let is_named_mailbox = is_named_after_person(&self.display_name, &self.local_key);
+        let is_at_work = self.domain_name.is_none()
+            && is_named_mailbox
+            && (!self.is_about_purchase() || is_reply);
+        if self.is_at_provider || self.is_discussion || is_at_work {
+            return true;
+        }
+
+        // Nobody reviews what a connected mail account brings before it is stored, so there a doubt
+        // counts for the private person.
+        let is_business = if is_named_mailbox {
+            self.subject_words()
+                .any(|word| INVOICE_WORDS.contains(&word))
+        } else {
+            self.is_about_purchase()
+        };
+        let has_no_sign_of_company = self.domain_name.is_none()
+            && (!is_business || is_reply)
+            && fields.lowercase("auto-submitted") != "auto-generated";
+        provider.is_some() && (self.is_neighbour || has_no_sign_of_company)
+    }
+
+    /// Summarises this one mail of a company.
+    fn into_sender(
+        self,
+        fields: &HeaderFields<'_>,
+        results: &AuthenticationResults,
+        is_confirmed: bool,
+    ) -> Sender {
+        let Self {
+            address,
+            host,
+            domain,
+            ..
+        } = self;
+        let is_purchase = self.is_about_purchase();
+        let is_ad = self.is_bulk && !is_purchase;
+        let is_via_service = is_mailing_service(domain)
+            && self.domain_name.is_none()
+            && self.display_name != address;
+        let (id, name) = if is_via_service {
+            // Shops may even share the mailbox, so that only their names tell them apart.
+            (
+                format!("{} via @{domain}", name_key(&self.display_name)),
+                self.display_name,
+            )
+        } else if self.is_at_provider && !self.is_provider_itself {
+            (address.to_owned(), self.display_name)
+        } else {
+            let name = self.domain_name.unwrap_or_else(|| name_of_domain(domain));
+            (domain.to_owned(), name)
+        };
+
+        let time = fields
+            .written_at()
+            .or_else(|| fields.received_at())
+            .unwrap_or_default();
+        let recipient = fields
+            .mailbox("delivered-to")
+            .or_else(|| fields.mailbox("to"));
+        let mut sender = Sender {
+            sender: id,
+            name,
+            proven: is_confirmed,
+            mails: 1,
+            purchases: is_purchase.into(),
+            ads: is_ad.into(),
+            first: time.clone(),
+            last: time.clone(),
+            to: recipient.map(|to| to.address).unwrap_or_default(),
+            ..Sender::default()
+        };
+
+        if sender.sender == domain && host != domain {
+            sender.host = plain(host).chars().take(253).collect();
+        }
+        if is_ad {
+            sender.last_ad = fields.received_at().unwrap_or(time);
+        }
+        if is_confirmed {
+            sender.unsubscribe = results.one_click_link(fields, domain).unwrap_or_default();
+            let takes_replies = self.is_staffed || sender.sender == address;
+            if takes_replies && !self.is_automated && !is_via_service {
+                sender.reply = address.to_owned();
+            }
+        }
+        sender
+    }
+}
+
+/// Whether a mailbox is named after the person whose full name is shown, as `c.roussel` is after
+/// Claire Roussel.
+fn is_named_after_person(display_name: &str, local: &str) -> bool {
+    let names: Vec<String> = display_name
+        .split([' ', ',', '.', '_', '@'])
+        .map(name_key)
+        .filter(|name| !name.is_empty())
+        .collect();
+    let has_name = || {
+        names
+            .iter()
+            .any(|name| name.len() > 2 && local.contains(name.as_str()))
+    };
+
+    match display_name.split_once('@') {
+        Some((mailbox, _)) => mailbox
+            .split_once('.')
+            .is_some_and(|(_, family)| !is_filler(family)),
+        None => has_name() && !names.iter().any(|name| is_filler(name)),
+    }
+}
+
+/// The part of a display name that spells out the domain in whole words. A name that doesn't may be
+/// anybody's.
+fn find_domain_in_name(display_name: &str, domain: &str) -> Option<String> {
+    let domain_key = name_key(first_label(domain));
+    let words: Vec<&str> = display_name.split([' ', '.', ',', ':', '(', ')']).collect();
+    let keys: Vec<String> = words.iter().map(|word| name_key(word)).collect();
+    let starts = (0..keys.len())
+        .filter(|start| !keys[*start].is_empty() && domain_key.starts_with(&keys[*start]));
+    let mut runs = starts.flat_map(|start| (start + 1..=keys.len()).map(move |end| start..end));
+    let run = runs.find(|run| keys[run.clone()].concat() == domain_key)?;
+
+    // One extra word is part of the name, as in "Assurances Belvoir". Several are a person's name
+    // or a slogan.
+    let is_whole = words.len() == run.len() + 1
+        && !display_name.contains('.')
+        && !keys
+            .iter()
+            .any(|word| word.is_empty() || FILLERS.contains(word.as_str()));
+    Some(if is_whole {
+        words.join(" ")
+    } else {
+        words[run].join(" ")
+    })
+}
+
+/// Makes a name from a domain, such as `Colis Hermine` from `colis-hermine.fr`.
+pub(super) fn name_of_domain(domain: &str) -> String {
+    let capitalise = |word: &str| {
+        word.chars()
+            .take(1)
+            .flat_map(char::to_uppercase)
+            .chain(word.chars().skip(1))
+            .collect()
+    };
+    first_label(domain)
+        .split('-')
+        .map(capitalise)
+        .collect::<Vec<String>>()
+        .join(" ")
+}

@@ -1,0 +1,286 @@
+//! What the headers of one mail in a connected mailbox say, and the sandbox job that reads them.
+//!
+//! The child gets the headers of many mails in one file, with their lengths, and sends one
+//! [`HeaderSummary`] for each.
+
+use std::io::{self, Cursor, Read, Seek};
+
+use allod_platform::sandbox::{Job, Parent, Sandbox, Stopped, Stream};
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+use super::{
+    Sender, alias,
+    authentication::{AuthenticationResults, Provider, is_https},
+    author::{Author, NAME_MAX_CHARS, classify_author},
+    fields::{ADDRESS_MAX_BYTES, HeaderFields},
+};
+use crate::{
+    import::{
+        limits::{MAIL_HEAD_MAX_BYTES, MAIL_HEADER_LIMITS},
+        paper,
+    },
+    text::{plain, registered_domain},
+};
+
+/// The sandbox job that reads the headers of mails.
+pub static HEADERS_JOB: Job = Job::new("heads", MAIL_HEADER_LIMITS, run_in_child);
+
+/// The most ids of a thread. A letter's own id is among the first or the last of them.
+const THREAD_MAX: usize = 32;
+/// The most bytes in a message id, and the most characters in a subject.
+const ID_MAX_BYTES: usize = 250;
+const SUBJECT_MAX: usize = 300;
+/// The size of the largest head as JSON.
+const FRAME_MAX_BYTES: usize = 32 * 1024;
+
+/// What the headers of one mail say.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HeaderSummary {
+    /// The author's address in lower case, also behind an alias service; empty if it is missing or
+    /// unusual.
+    pub from: String,
+    /// The registered domain of `from` if the provider confirmed it, and otherwise empty.
+    pub confirmed: String,
+    /// Whether it failed the provider's checks.
+    pub has_failed: bool,
+    /// With its angle brackets; empty if it has none.
+    pub message_id: String,
+    /// The ids in `In-Reply-To` and `References`, with their angle brackets.
+    pub thread: Vec<String>,
+    pub subject: String,
+    /// Whether the subject speaks of a bill or of a price.
+    pub is_about_money: bool,
+    /// Whether it says that a program wrote it.
+    pub is_automatic: bool,
+    /// Whether it may be a bounce, or another report about a delivery.
+    pub is_report: bool,
+    /// The same for one mail in any folder and under any number. A forged copy has another.
+    pub digest: u64,
+    /// `None` for a private person, a forgery, spam or a bounce.
+    pub company: Option<Sender>,
+}
+
+impl HeaderSummary {
+    /// Parses headers in this process. The node uses [`HeaderReader`].
+    #[must_use]
+    pub fn parse(headers: &[u8], provider: &Provider) -> Self {
+        let fields = HeaderFields::parse(&headers[..headers.len().min(MAIL_HEAD_MAX_BYTES)]);
+        let results = AuthenticationResults::parse(&fields, Some(provider));
+
+        let outer = fields
+            .mailbox("from")
+            .map(|from| from.address)
+            .unwrap_or_default();
+        let (local, host) = outer.rsplit_once('@').unwrap_or_default();
+        let domain = registered_domain(host).unwrap_or_default();
+        let original = alias::original_sender(&fields);
+        let verdict = results
+            .confirm(domain)
+            .map(|is_confirmed| is_confirmed && original.is_none());
+        let confirmed = if verdict == Some(true) {
+            domain.to_owned()
+        } else {
+            String::new()
+        };
+
+        let mut thread = parse_message_ids(&first_value(&fields, "in-reply-to"));
+        thread.extend(parse_message_ids(&first_value(&fields, "references")));
+        if thread.len() > THREAD_MAX {
+            thread.drain(THREAD_MAX / 2..thread.len() - THREAD_MAX / 2);
+        }
+
+        let has = |name| fields.raw_values(name).next().is_some();
+        let is_automatic = (has("auto-submitted")
+            && !fields.lowercase("auto-submitted").starts_with("no"))
+            || has("x-autoreply")
+            || has("x-autorespond")
+            || fields.lowercase("precedence") == "auto_reply";
+        let is_report = fields
+            .lowercase("content-type")
+            .starts_with("multipart/report")
+            || matches!(local, "mailer-daemon" | "postmaster")
+            || fields.lowercase("from").contains("mailer-daemon")
+            || has("x-failed-recipients")
+            || (first_value(&fields, "return-path") == "<>" && thread.is_empty());
+        let company = match classify_author(&fields, &results, Some(provider)) {
+            Some(Author::Company(sender)) => Some(sender),
+            _ => None,
+        };
+
+        let message_id = parse_message_ids(&first_value(&fields, "message-id"))
+            .into_iter()
+            .next();
+        let subject = fields.get("subject").unwrap_or_default();
+        Self {
+            from: original.map_or_else(|| outer.clone(), |original| original.address),
+            has_failed: verdict.is_none(),
+            message_id: message_id.unwrap_or_default(),
+            thread,
+            is_about_money: paper::is_about_money(&subject),
+            subject: plain(&subject).trim().chars().take(SUBJECT_MAX).collect(),
+            is_automatic,
+            is_report,
+            digest: mail_digest(&fields, &confirmed),
+            confirmed,
+            company,
+        }
+    }
+
+    /// Whether [`Self::parse`] could have made it.
+    #[must_use]
+    pub fn is_well_formed(&self) -> bool {
+        let domain = self
+            .from
+            .rsplit_once('@')
+            .and_then(|(_, host)| registered_domain(host));
+        let is_confirmation_valid =
+            self.confirmed.is_empty() || (domain == Some(&self.confirmed) && !self.has_failed);
+
+        is_plain_text(&self.from, ADDRESS_MAX_BYTES)
+            && is_plain_text(&self.subject, SUBJECT_MAX)
+            && is_confirmation_valid
+            && (self.message_id.is_empty() || is_message_id(&self.message_id))
+            && self.thread.len() <= THREAD_MAX
+            && self.thread.iter().all(|id| is_message_id(id))
+            && self
+                .company
+                .as_ref()
+                .is_none_or(|sender| self.is_valid_sender(sender, domain))
+    }
+
+    /// Whether `sender` describes this one mail, whose author is at `domain`.
+    fn is_valid_sender(&self, sender: &Sender, domain: Option<&str>) -> bool {
+        let is_time = |text: &&String| text.is_empty() || text.parse::<jiff::Timestamp>().is_ok();
+        let matches_mail = !self.has_failed
+            && sender.proven != self.confirmed.is_empty()
+            && domain.is_some_and(|domain| sender.sender.ends_with(domain));
+        let counts_one_mail = sender.mails == 1 && sender.purchases.saturating_add(sender.ads) <= 1;
+        let texts = [&sender.name, &sender.to, &sender.reply];
+        let times = [&sender.first, &sender.last, &sender.last_ad];
+
+        matches_mail
+            && counts_one_mail
+            && is_plain_text(&sender.sender, 4 * NAME_MAX_CHARS + 2 * ADDRESS_MAX_BYTES)
+            && texts
+                .iter()
+                .all(|text| is_plain_text(text, 2 * ADDRESS_MAX_BYTES))
+            && times.iter().all(is_time)
+            && (sender.unsubscribe.is_empty() || (sender.proven && is_https(&sender.unsubscribe)))
+    }
+}
+
+fn is_plain_text(text: &str, max_chars: usize) -> bool {
+    text.chars().count() <= max_chars && plain(text) == text
+}
+
+/// The undecoded value of the topmost field of this name, or an empty text.
+fn first_value(fields: &HeaderFields<'_>, name: &'static str) -> String {
+    fields
+        .raw_values(name)
+        .next()
+        .map(|(_, value)| value)
+        .unwrap_or_default()
+}
+
+/// Identifies a mail by its headers and by the domain that was `confirmed` for it.
+fn mail_digest(fields: &HeaderFields<'_>, confirmed: &str) -> u64 {
+    let values = ["message-id", "from", "date", "subject"].map(|name| first_value(fields, name));
+    let mut hasher = Sha256::new();
+    hasher.update(confirmed);
+    hasher.update("\n");
+    hasher.update(values.join("\n"));
+    // Without an id, only the route that it took tells one mail from the next.
+    if fields.raw_values("message-id").next().is_none() {
+        hasher.update(first_value(fields, "received"));
+    }
+
+    let digest = hasher.finalize();
+    u64::from_be_bytes(*digest.first_chunk().expect("a digest has 32 bytes"))
+}
+
+fn parse_message_ids(text: &str) -> Vec<String> {
+    let found = text
+        .split('<')
+        .skip(1)
+        .filter_map(|rest| Some(format!("<{}>", rest.split_once('>')?.0)));
+    found.filter(|id| is_message_id(id)).collect()
+}
+
+fn is_message_id(id: &str) -> bool {
+    (3..=ID_MAX_BYTES).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_graphic())
+}
+
+/// Reads the headers of one mailbox, in a child that starts with the first of them.
+#[derive(Clone)]
+pub struct HeaderReader {
+    provider: Provider,
+    sandbox: Sandbox,
+}
+
+impl HeaderReader {
+    #[must_use]
+    pub fn new(provider: Provider) -> Self {
+        Self {
+            provider,
+            sandbox: Sandbox::new(&HEADERS_JOB),
+        }
+    }
+
+    /// Returns a head for each mail, or why there is none. A mail that stops the child costs only
+    /// its own. This blocks.
+    ///
+    /// # Errors
+    /// [`Stopped::NotStarted`], which is no mail's fault.
+    pub fn read(&self, mails: &[&[u8]]) -> Result<Vec<Result<HeaderSummary, Stopped>>, Stopped> {
+        let mails: Vec<&[u8]> = mails
+            .iter()
+            .map(|mail| &mail[..mail.len().min(MAIL_HEAD_MAX_BYTES)])
+            .collect();
+        let lengths = mails.iter().map(|mail| mail.len()).collect::<Vec<_>>();
+        let file = mails.concat();
+        let size_bytes = Some(file.len() as u64);
+        let stream = self
+            .sandbox
+            .run(&(&self.provider, lengths), Cursor::new(file), size_bytes);
+
+        match stream.and_then(|stream| Self::receive(stream, mails.len())) {
+            Ok(heads) => Ok(heads.into_iter().map(Ok).collect()),
+            Err(Stopped::NotStarted) => Err(Stopped::NotStarted),
+            Err(cause) if mails.len() <= 1 => Ok(vec![Err(cause); mails.len()]),
+            Err(_) => {
+                let (earlier, later) = mails.split_at(mails.len() / 2);
+                Ok([self.read(earlier)?, self.read(later)?].concat())
+            }
+        }
+    }
+
+    /// Reads and checks what a child sends about this many mails.
+    pub fn receive(
+        mut stream: Stream<impl Read + Seek>,
+        count: usize,
+    ) -> Result<Vec<HeaderSummary>, Stopped> {
+        let mut heads = Vec::with_capacity(count);
+        for _ in 0..count {
+            let head: HeaderSummary = stream.require_json(FRAME_MAX_BYTES)?;
+            if !head.is_well_formed() {
+                return Err(Stopped::Crashed);
+            }
+            heads.push(head);
+        }
+        stream.require_end()?;
+        Ok(heads)
+    }
+}
+
+fn run_in_child(parent: &Parent) -> io::Result<()> {
+    let (provider, lengths): (Provider, Vec<usize>) = parent.parameters()?;
+    let mut file = parent.file();
+    let mut headers = Vec::new();
+    for length in lengths {
+        headers.resize(length, 0);
+        file.read_exact(&mut headers)?;
+        parent.send_json(&HeaderSummary::parse(&headers, &provider))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,154 @@
+//! Rewrites a page as one stream that only draws text.
+//!
+//! `pdf-extract` parses pictures as if they were drawings, panics on colours that it does not know,
+//! skips the operators `'` and `"`, and forgets where a form stands and which fonts are the form's
+//! own. A flat page has none of these.
+
+use std::{collections::HashMap, iter, ptr};
+
+use pdf_extract::{
+    Dictionary, Document, Object, ObjectId, Stream,
+    content::{Content, Operation},
+};
+
+use crate::import::limits::PDF_DEPTH_MAX;
+
+/// The operators that place or show text, and need no resource.
+const TEXT_OPERATORS: [&str; 16] = [
+    "BT", "ET", "q", "Q", "cm", "Tc", "Tw", "Tz", "TL", "Ts", "Tm", "Td", "TD", "T*", "Tj", "TJ",
+];
+
+/// Replaces a page's content and resources. Returns `None` if they can't be read.
+pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
+    let parents = iter::successors(document.get_dictionary(page).ok(), |node| {
+        child_dictionary(document, node, b"Parent")
+    });
+    let resources = parents
+        .take(PDF_DEPTH_MAX)
+        .find_map(|node| child_dictionary(document, node, b"Resources"))?;
+
+    let mut flat = Flattener {
+        document,
+        operations: Vec::new(),
+        fonts: Dictionary::new(),
+        font_names: HashMap::new(),
+    };
+    flat.append_content(&document.get_page_content(page).ok()?, resources, 0);
+
+    let Flattener {
+        operations, fonts, ..
+    } = flat;
+    let content = document.add_object(Stream::new(
+        Dictionary::new(),
+        Content { operations }.encode().ok()?,
+    ));
+
+    let page = document.get_dictionary_mut(page).ok()?;
+    page.set("Contents", content);
+    page.set(
+        "Resources",
+        Dictionary::from_iter([("Font", Object::from(fonts))]),
+    );
+    page.set("MediaBox", vec![Object::Integer(0); 4]);
+    page.remove(b"ArtBox");
+    Some(())
+}
+
+struct Flattener<'d> {
+    document: &'d Document,
+    operations: Vec<Operation>,
+    /// The fonts of the page and of its forms, under new names.
+    fonts: Dictionary,
+    font_names: HashMap<*const Dictionary, String>,
+}
+
+impl<'d> Flattener<'d> {
+    fn append_content(&mut self, content: &[u8], resources: &'d Dictionary, depth: usize) {
+        let Ok(content) = Content::decode(content) else {
+            return;
+        };
+        for Operation { operator, operands } in content.operations {
+            match (operator.as_str(), &operands[..]) {
+                ("Tf", [name, size]) => {
+                    if let Some(name) = self.register_font(resources, name) {
+                        self.push("Tf", vec![name, size.clone()]);
+                    }
+                }
+                ("Do", [name]) if depth < PDF_DEPTH_MAX => {
+                    self.append_form(resources, name, depth);
+                }
+                ("'" | "\"", [.., text]) => {
+                    self.push("T*", Vec::new());
+                    self.push("Tj", vec![text.clone()]);
+                }
+                (other, _) if TEXT_OPERATORS.contains(&other) => self.push(other, operands),
+                _ => {}
+            }
+        }
+    }
+
+    /// Adds a font of `resources` to the flat page, and returns its name there.
+    fn register_font(&mut self, resources: &'d Dictionary, name: &Object) -> Option<Object> {
+        let fonts = child_dictionary(self.document, resources, b"Font")?;
+        let font = child_dictionary(self.document, fonts, name.as_name().ok()?)?;
+        let name = self
+            .font_names
+            .entry(ptr::from_ref(font))
+            .or_insert_with(|| {
+                let name = format!("F{}", self.fonts.len());
+                self.fonts.set(name.as_str(), font.clone());
+                name
+            });
+        Some(Object::Name(name.clone().into_bytes()))
+    }
+
+    /// Appends the content of a form XObject. Any other XObject, such as a picture, is left out.
+    fn append_form(
+        &mut self,
+        resources: &'d Dictionary,
+        name: &Object,
+        depth: usize,
+    ) -> Option<()> {
+        let document = self.document;
+        let form = child_dictionary(document, resources, b"XObject")?
+            .get_deref(name.as_name().ok()?, document)
+            .ok()?;
+        let form = form.as_stream().ok()?;
+        if form.dict.get(b"Subtype").and_then(Object::as_name).ok()? != b"Form" {
+            return None;
+        }
+        let content = form.get_plain_content().ok()?;
+
+        self.push("q", Vec::new());
+        if let Ok(matrix) = form
+            .dict
+            .get_deref(b"Matrix", document)
+            .and_then(Object::as_array)
+        {
+            self.push("cm", matrix.clone());
+        }
+
+        self.append_content(
+            &content,
+            child_dictionary(document, &form.dict, b"Resources").unwrap_or(resources),
+            depth + 1,
+        );
+        self.push("Q", Vec::new());
+        Some(())
+    }
+
+    fn push(&mut self, operator: &str, operands: Vec<Object>) {
+        self.operations.push(Operation::new(operator, operands));
+    }
+}
+
+fn child_dictionary<'d>(
+    document: &'d Document,
+    parent: &'d Dictionary,
+    key: &[u8],
+) -> Option<&'d Dictionary> {
+    parent
+        .get_deref(key, document)
+        .and_then(Object::as_dict)
+        .ok()
+}

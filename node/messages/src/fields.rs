@@ -1,0 +1,726 @@
+//! Labels, groups and formats fields for people.
+//!
+//! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for
+//! `1991-04-17`.
+
+use allod_api::{FieldJson, LabelJson, Text};
+use allod_formats::import::derive_field_name;
+use allod_protocol::{
+    exchanges::rights::{CONCLUDED, FORMER_VALUE, LENT_COPY},
+    model::{
+        id::RelationshipId,
+        market::ComputedAnswer,
+        path::{FieldName, Kind, ONLY_FOR, Selector},
+        schema::Schema,
+        value::{Date, Type},
+    },
+    operations::customer_list::NUMBER_FIELD,
+    record::labels::THEIR_LABELS,
+    sharing::{gift::ID_PREFIX, summary::Summary},
+};
+use itertools::Itertools;
+use maud::Markup;
+use serde_json::Value;
+
+use crate::{
+    Lang, answers,
+    letter_format::{long_date, month_name},
+    locale::{Locale, bdi, timestamp_of},
+    plain,
+};
+
+/// The record of the person's own details.
+pub const ME: &str = "contact/me";
+/// Record ids that people use for their own card in place of `me`.
+pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];
+/// The fields of an address, in the order in which they are written.
+const ADDRESS_LINES: [&str; 7] = [
+    "street",
+    "address_extra",
+    "post_office_box",
+    "postcode",
+    "city",
+    "region",
+    "country",
+];
+/// The indexes in [`ADDRESS_LINES`] of the two parts that share a line.
+const POSTCODE: usize = 3;
+const CITY: usize = 4;
+/// The most characters of a value that a list shows.
+const LISTED_MAX_CHARS: usize = 200;
+const LABEL_MAX_CHARS: usize = 80;
+/// The signs beyond ASCII that a label may have. No word can be written with them.
+const LABEL_SIGNS: &str = "’‘“”«»°€£–—…·\u{a0}\u{202f}";
+
+/// A field, or a group of fields that people see as one, such as an address.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FieldGroup {
+    pub label: String,
+    /// The fields or selectors behind it.
+    pub selectors: Vec<String>,
+    /// Empty where there is none yet.
+    pub value: String,
+}
+
+impl FieldGroup {
+    /// Whether it must not be preselected, nor named in a notification.
+    #[must_use]
+    pub fn is_sensitive(&self) -> bool {
+        self.selectors
+            .iter()
+            .any(|selector| selector.parse().as_ref().is_ok_and(Selector::is_sensitive))
+    }
+}
+
+/// The parts of `kind/id/field`.
+#[must_use]
+pub fn split_path(selector: &str) -> (&str, &str, &str) {
+    let mut parts = selector.splitn(3, '/');
+    let kind = parts.next().unwrap_or_default();
+    let id = parts.next().unwrap_or_default();
+    let field = parts.next().unwrap_or_default();
+    (kind, id, field)
+}
+
+/// Whether this is a field of the person's own details.
+#[must_use]
+pub fn is_own_detail(selector: &str) -> bool {
+    selector
+        .strip_prefix(ME)
+        .is_some_and(|rest| rest.starts_with('/'))
+}
+
+/// Whether this is a detail that a company asks for itself, and that is filled in for it alone.
+#[must_use]
+pub fn is_only_for(selector: &str) -> bool {
+    let (kind, _, _) = split_path(selector);
+    kind == ONLY_FOR
+}
+
+/// Whether a selector stands for many values. A `*` of details for one company stands for one.
+#[must_use]
+pub fn is_column(selector: &str) -> bool {
+    selector.contains("/*/") && !is_only_for(selector)
+}
+
+/// The field in which the person fills in what the peer with this id asks for under a selector that
+/// is no column.
+#[must_use]
+pub fn filled_in_at(selector: &str, peer_id: &str) -> String {
+    selector.replacen("/*/", &format!("/{peer_id}/"), 1)
+}
+
+/// The schema of the kind with this name, if it has one.
+pub fn find_schema(kind: &str) -> Option<&'static Schema> {
+    Schema::for_kind(&Kind::parse(kind).ok()?)
+}
+
+/// The type that a schema gives the field at this path.
+#[must_use]
+pub fn type_at(path: &str) -> Option<Type> {
+    let (kind, _, field) = split_path(path);
+    find_schema(kind)?.type_of(&FieldName::parse(field).ok()?)
+}
+
+/// Returns a field's label from its schema, or else from its name. `phone_2` is the second phone.
+#[must_use]
+pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
+    if let Some(concluded) = field.strip_suffix(CONCLUDED) {
+        return locale.text(msg!(
+            "page-answer-criteria-of",
+            thing = field_label(locale, kind, concluded)
+        ));
+    }
+    if let Some(label) = locale.find(&format!("page-label-{kind}-{field}")) {
+        return label;
+    }
+
+    // A copy keeps the names of its original, which is mostly a payment or the person's own
+    // details.
+    if kind == LENT_COPY {
+        let is_of_payment = type_at(&format!("transaction/*/{field}")).is_some();
+        let original_kind = if is_of_payment {
+            "transaction"
+        } else {
+            "contact"
+        };
+        return field_label(locale, original_kind, field);
+    }
+
+    let (base, number) = split_number(field);
+    if let Some(label) = schema_label(locale.lang(), kind, base) {
+        return match number {
+            Some(number) => format!("{label} {number}"),
+            None => label,
+        };
+    }
+    unknown_field_label(locale, kind, field)
+}
+
+/// Splits `phone_2` into `phone` and `2`.
+fn split_number(field: &str) -> (&str, Option<&str>) {
+    match field.rsplit_once('_') {
+        Some((base, number))
+            if !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit()) =>
+        {
+            (base, Some(number))
+        }
+        _ => (field, None),
+    }
+}
+
+/// The label that a schema gives a field.
+fn schema_label(lang: Lang, kind: &str, field: &str) -> Option<String> {
+    let kind_schema = match find_schema(kind) {
+        Some(kind_schema) => kind_schema,
+        // A company's own kinds, such as `invoice`, mostly use the English names of a payment's
+        // fields.
+        None if lang == Lang::French => find_schema("transaction")?,
+        None => return None,
+    };
+    let field = kind_schema.field(&FieldName::parse(field).ok()?)?;
+    Some(lang.pick(&field.en, &field.fr).clone())
+}
+
+/// The label of a field that no schema knows: Allod's own, the user's, or else its name.
+fn unknown_field_label(locale: &Locale, kind: &str, field: &str) -> String {
+    match field {
+        "their_id" => return locale.text("page-answer-their-id"),
+        NUMBER_FIELD => return locale.text("customer-list-number"),
+        THEIR_LABELS => return locale.text("page-their-labels"),
+        _ => {}
+    }
+
+    if let Some(label) = locale.labels.get(&(kind.to_owned(), field.to_owned())) {
+        return capitalised(label);
+    }
+    match field.strip_suffix(".label") {
+        Some(labelled) => locale.text(msg!(
+            "page-thing-type",
+            thing = field_label(locale, kind, labelled)
+        )),
+        None => as_words(field),
+    }
+}
+
+/// Whether a label is a field's name with the accents or signs that a name can't have. No other
+/// label is shown, so that one field can't be passed off as another.
+#[must_use]
+pub fn is_spelling_of(label: &str, field: &str) -> bool {
+    let says_more =
+        label.contains(|letter: char| !letter.is_ascii_alphanumeric() && !" _.".contains(letter));
+    // A name drops the letters of other scripts, so their look-alikes could add any words to a
+    // label.
+    let is_in_name = |letter: char| derive_field_name(&format!("a{letter}a")) != "a_a";
+    let adds_no_word =
+        |letter: char| letter.is_ascii() || LABEL_SIGNS.contains(letter) || is_in_name(letter);
+    says_more
+        && label.chars().count() <= LABEL_MAX_CHARS
+        && label.chars().all(adds_no_word)
+        && plain(label) == label
+        && derive_field_name(label) == field
+}
+
+/// Uses the labels that a company sent with these fields, for the rest of the current locale's
+/// scope.
+pub fn use_company_labels(fields: &[FieldJson]) {
+    for field in fields {
+        let (kind, _, name) = split_path(&field.path);
+        if name != THEIR_LABELS {
+            continue;
+        }
+
+        let texts = field
+            .value
+            .as_array()
+            .into_iter()
+            .flatten()
+            .filter_map(Value::as_str);
+        let labels = texts
+            .map(|label| LabelJson {
+                kind: kind.into(),
+                field: derive_field_name(label),
+                label: label.into(),
+            })
+            .filter(|label| is_spelling_of(&label.label, &label.field));
+        Locale::add_labels(labels.collect());
+    }
+}
+
+/// Sorts fields in the order of their kind's schema. Unknown fields come last.
+#[must_use]
+pub fn in_schema_order(fields: &[FieldJson]) -> Vec<FieldJson> {
+    fields
+        .iter()
+        .sorted_by_cached_key(|field| schema_position(&field.path))
+        .cloned()
+        .collect()
+}
+
+/// Where a field stands in its kind's schema. Unknown fields come last.
+#[must_use]
+pub fn schema_position(selector: &str) -> usize {
+    let (kind, _, name) = split_path(selector);
+    let known = find_schema(kind).and_then(|schema| {
+        schema
+            .fields
+            .iter()
+            .position(|field| field.name.as_str() == name)
+    });
+    known.unwrap_or(usize::MAX)
+}
+
+/// What a kind of records is called.
+#[must_use]
+pub fn kind_label(locale: &Locale, kind: &str) -> String {
+    let of_schema =
+        || find_schema(kind).map(|schema| locale.lang().pick(&schema.en, &schema.fr).clone());
+    locale
+        .find(&format!("page-kind-{kind}"))
+        .or_else(of_schema)
+        .unwrap_or_else(|| as_words(kind))
+}
+
+/// Whether Allod made up this id, for a given record or from a digest. It means nothing to a
+/// person.
+#[must_use]
+pub fn is_generated(id: &str) -> bool {
+    let is_digest = |part: &str| part.len() >= 12 && part.bytes().all(|b| b.is_ascii_hexdigit());
+    id.starts_with(ID_PREFIX) || RelationshipId::parse(id).is_some() || id.split('-').any(is_digest)
+}
+
+/// Turns `chloé-besson` into `Chloé Besson`. A record with a generated id is called by its kind.
+fn record_name(locale: &Locale, kind: &str, id: &str) -> String {
+    if is_generated(id) {
+        return kind_label(locale, kind);
+    }
+    id.split('-').map(as_words).join(" ")
+}
+
+/// Turns `given_name` into `Given name`.
+fn as_words(name: &str) -> String {
+    capitalised(&name.replace(['_', '-', '.'], " "))
+}
+
+fn capitalised(words: &str) -> String {
+    let mut letters = words.chars();
+    match letters.next() {
+        Some(first) => first.to_uppercase().chain(letters).collect(),
+        None => String::new(),
+    }
+}
+
+/// Returns a selector's label. Unless it is one of the person's own details, the label also names
+/// the record or kind.
+#[must_use]
+pub fn selector_label(locale: &Locale, selector: &str) -> String {
+    if let Some(answer) = ComputedAnswer::parse(selector) {
+        return answers::unproven_label(locale.lang(), answer);
+    }
+
+    match selector.parse().ok().as_ref().and_then(Summary::from_path) {
+        Some(Summary::Regular) => return locale.text("agent-label-regular"),
+        Some(Summary::Months) => return locale.text("agent-label-months"),
+        Some(Summary::Month { year, month }) => {
+            let name = month_name(jiff::civil::date(year, month, 1), locale.lang());
+            return locale.text(msg!("agent-label-month", month = format!("{name} {year}")));
+        }
+        None => {}
+    }
+
+    let (kind, id, field) = split_path(selector);
+    let label = if field == "id" {
+        locale.text("page-thing-exists")
+    } else {
+        field_label(locale, kind, field)
+    };
+    match id {
+        _ if format!("{kind}/{id}") == ME || kind == ONLY_FOR => label,
+        "*" => locale.text(msg!(
+            "page-thing-all",
+            thing = label,
+            kind = kind_label(locale, kind)
+        )),
+        _ => locale.text(msg!(
+            "page-thing-of",
+            thing = label,
+            record = record_name(locale, kind, id)
+        )),
+    }
+}
+
+/// Words one of the person's own details for a sentence, such as "your address".
+#[must_use]
+pub fn your_label(locale: &Locale, label: &str) -> String {
+    locale.text(msg!("page-your", thing = lowercase_for_sentence(label)))
+}
+
+/// Words one of the other side's own details for a sentence, such as "their address".
+#[must_use]
+pub fn their_label(locale: &Locale, label: &str) -> String {
+    locale.text(msg!("page-their", thing = lowercase_for_sentence(label)))
+}
+
+/// A label as it is written inside a sentence, with a small first letter.
+pub(crate) fn lowercase_for_sentence(label: &str) -> String {
+    // An abbreviation such as IBAN keeps its capitals.
+    if label.chars().nth(1).is_some_and(char::is_uppercase) {
+        return label.to_owned();
+    }
+    let mut letters = label.chars();
+    match letters.next() {
+        Some(first) => first.to_lowercase().chain(letters).collect(),
+        None => String::new(),
+    }
+}
+
+/// A field's value as people read it.
+#[must_use]
+pub fn format_field(locale: &Locale, field: &FieldJson) -> String {
+    format_value(locale, &field.path, field.r#type.as_str(), &field.value)
+}
+
+/// The type and the value of one field, out of the fields of a record as the search index gives
+/// them by name.
+#[must_use]
+pub fn type_and_value<'f>(fields: &'f Value, name: &str) -> (&'f str, &'f Value) {
+    (fields[name]["type"].as_text(), &fields[name]["value"])
+}
+
+/// The value of such a field as people read it. It is empty if the record lacks the field.
+#[must_use]
+pub fn format_named_field(locale: &Locale, fields: &Value, name: &str) -> String {
+    let (value_type, value) = type_and_value(fields, name);
+    format_value(locale, "", value_type, value)
+}
+
+/// A field that holds words of the page in place of a value.
+#[must_use]
+pub fn text_field(text: String) -> FieldJson {
+    FieldJson {
+        value: text.into(),
+        ..FieldJson::default()
+    }
+}
+
+/// A value of this type at this path, as people read it.
+#[must_use]
+pub fn format_value(locale: &Locale, path: &str, value_type: &str, value: &Value) -> String {
+    if let Some(answer) = ComputedAnswer::parse(path) {
+        return answers::json_value(locale.lang(), answer, value);
+    }
+    if let Some(words) = value
+        .as_str()
+        .and_then(|text| translate_term(locale, path, text))
+    {
+        return words;
+    }
+
+    let (kind, _, field) = split_path(path);
+    let is_money = matches!(kind, "transaction" | "document" | "order" | "account")
+        && matches!(field, "amount" | "balance" | "payable" | "fee");
+    // Other whole numbers may be years or references.
+    let is_count = matches!(field, "count" | "steps" | "bytes" | "quantity");
+
+    match (Type::parse(value_type), value) {
+        // A table's own column holds its dates as texts.
+        (Some(Type::Date | Type::Text), Value::String(text)) if Date::parse(text).is_some() => {
+            match text.parse() {
+                Ok(date) => long_date(date, locale.lang()),
+                Err(_) => text.clone(),
+            }
+        }
+        (Some(Type::Decimal), _) if is_money => money(locale, value),
+        (Some(Type::Decimal), _) => locale.amount(&format_untyped(locale, value)),
+        (Some(Type::Integer), _) if is_count => locale.amount(&format_untyped(locale, value)),
+        (Some(Type::Instant), _) => match timestamp_of(value) {
+            Some(at) => format!("{}, {}", locale.date(at), locale.time_of_day(at)),
+            None => plain(value.as_text()),
+        },
+        (Some(Type::Bytes), Value::String(base64)) => {
+            let kib = (base64.len() * 3 / 4).div_ceil(1024);
+            locale.text(msg!("page-file-size", kib))
+        }
+        _ => format_untyped(locale, value),
+    }
+}
+
+/// The words for a text that Allod wrote as a term, a path or a number.
+fn translate_term(locale: &Locale, path: &str, text: &str) -> Option<String> {
+    match split_path(path) {
+        ("consumption", _, "commodity") | ("health", _, "measure") => {
+            locale.find(&format!("insights-group-{}", text.replace('_', "-")))
+        }
+        ("consumption", _, "direction" | "quality") => {
+            locale.find(&format!("page-reading-{}", text.replace(' ', "-")))
+        }
+        ("document", _, "category") => locale.find(&format!("documents-category-{text}")),
+        ("invoice", _, "total" | "vat" | "payable") => Some(locale.money(text.parse().ok()?, "")),
+        (LENT_COPY, _, "lent_for") => locale.find(&format!("purpose-{text}")),
+        (LENT_COPY, _, "copy_of") if text == ME => Some(locale.text("page-about-me")),
+        (LENT_COPY, _, "copy_of") => Some(plain(&kind_label(locale, split_path(text).0))),
+        (FORMER_VALUE, _, "of") => text
+            .parse::<Selector>()
+            .is_ok()
+            .then(|| plain(&selector_label(locale, text))),
+        _ => None,
+    }
+}
+
+/// Formats an amount of money, with two digits of cents if it has any.
+#[must_use]
+pub fn money(locale: &Locale, decimal: &Value) -> String {
+    let mut digits = format_untyped(locale, decimal);
+    if digits
+        .split_once('.')
+        .is_some_and(|(_, cents)| cents.len() == 1)
+    {
+        digits.push('0');
+    }
+    locale.amount(&digits)
+}
+
+/// The beginning of a value, for a list.
+#[must_use]
+pub fn shortened(value: &str) -> String {
+    match value.char_indices().nth(LISTED_MAX_CHARS) {
+        Some((end, _)) => format!("{}…", &value[..end]),
+        None => value.to_owned(),
+    }
+}
+
+/// A value as people read it, where its type is not known.
+#[must_use]
+pub fn format_untyped(locale: &Locale, value: &Value) -> String {
+    match value {
+        Value::Null => String::new(),
+        Value::Bool(yes) => locale.text(if *yes { "page-yes" } else { "page-no" }),
+        Value::String(text) => plain(text),
+        Value::Array(items) => items
+            .iter()
+            .map(|item| format_untyped(locale, item))
+            .join(", "),
+        Value::Object(pairs) => pairs
+            .iter()
+            .map(|(name, item)| format!("{name}: {}", format_untyped(locale, item)))
+            .join(", "),
+        Value::Number(number) => number.to_string(),
+    }
+}
+
+/// A group while its fields are collected.
+struct OpenGroup {
+    /// Fields with the same key belong together.
+    key: String,
+    group: FieldGroup,
+    /// The lines of an address, each with its index in [`ADDRESS_LINES`].
+    address_lines: Vec<(usize, String)>,
+}
+
+/// Groups selectors and their values. Several fields of one address become one group.
+#[must_use]
+pub fn group_fields(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<FieldGroup> {
+    let mut groups: Vec<OpenGroup> = Vec::new();
+    for (selector, field) in fields {
+        let text = field.map_or_else(String::new, |field| format_field(locale, field));
+        let (kind, id, name) = split_path(selector);
+        let address_index = if id == "*" || kind == ONLY_FOR {
+            None
+        } else {
+            ADDRESS_LINES.iter().position(|line| *line == name)
+        };
+        let address_line = address_index.map(|index| (index, text.clone()));
+
+        // The fields of a check or a message mean nothing apart.
+        let is_whole_kind = id == "*" && matches!(kind, "check" | "thread_message");
+        let key = if address_line.is_some() {
+            format!("{kind}/{id}/address")
+        } else if is_whole_kind {
+            kind.to_owned()
+        } else {
+            selector.to_owned()
+        };
+        if let Some(open) = groups.iter_mut().find(|open| open.key == key) {
+            open.group.selectors.push(selector.to_owned());
+            open.address_lines.extend(address_line);
+            continue;
+        }
+
+        let label = if is_whole_kind {
+            kind_label(locale, kind)
+        } else {
+            selector_label(locale, selector)
+        };
+        groups.push(OpenGroup {
+            key,
+            group: FieldGroup {
+                label,
+                selectors: vec![selector.to_owned()],
+                value: text,
+            },
+            address_lines: address_line.into_iter().collect(),
+        });
+    }
+
+    groups.into_iter().map(|open| open.finish(locale)).collect()
+}
+
+impl OpenGroup {
+    /// The finished group. Several lines of an address get one label and one value.
+    fn finish(self, locale: &Locale) -> FieldGroup {
+        if self.address_lines.len() <= 1 {
+            return self.group;
+        }
+
+        let (kind, id, _) = split_path(&self.key);
+        let mut label = locale.text("page-thing-address");
+        if format!("{kind}/{id}") != ME && kind != "address" {
+            label = locale.text(msg!(
+                "page-thing-of",
+                thing = label,
+                record = record_name(locale, kind, id)
+            ));
+        }
+        FieldGroup {
+            label,
+            value: join_address(self.address_lines),
+            ..self.group
+        }
+    }
+}
+
+/// Whether a selector names a line of an address.
+#[must_use]
+pub fn is_of_address(selector: &str) -> bool {
+    let (_, _, field) = split_path(selector);
+    ADDRESS_LINES.contains(&field)
+}
+
+/// The groups that these fields of the API make up.
+pub fn groups_of_fields<'f>(
+    locale: &Locale,
+    fields: impl IntoIterator<Item = &'f FieldJson>,
+) -> Vec<FieldGroup> {
+    let fields = fields
+        .into_iter()
+        .map(|field| (field.path.as_str(), Some(field)));
+    group_fields(locale, fields.collect())
+}
+
+/// The groups that these selectors name, without values.
+pub fn groups_of_selectors(locale: &Locale, selectors: &[impl AsRef<str>]) -> Vec<FieldGroup> {
+    let fields = selectors.iter().map(|selector| (selector.as_ref(), None));
+    group_fields(locale, fields.collect())
+}
+
+/// Owned texts as the borrowed ones that sentences take.
+#[must_use]
+pub fn as_strs(texts: &[String]) -> Vec<&str> {
+    texts.iter().map(String::as_str).collect()
+}
+
+/// The selectors behind these groups.
+pub fn selectors_of<'t>(groups: impl IntoIterator<Item = &'t FieldGroup>) -> Vec<&'t str> {
+    groups
+        .into_iter()
+        .flat_map(|group| &group.selectors)
+        .map(String::as_str)
+        .collect()
+}
+
+/// Writes the lines of an address as one, in the usual order. Each has its index in
+/// [`ADDRESS_LINES`].
+fn join_address(mut lines: Vec<(usize, String)>) -> String {
+    lines.retain(|(_, line)| !line.is_empty());
+    lines.sort();
+
+    let mut joined = String::new();
+    let mut previous = None;
+    for (index, line) in &lines {
+        joined.push_str(match previous {
+            None => "",
+            Some(POSTCODE) if *index == CITY => " ",
+            Some(_) => ", ",
+        });
+        joined.push_str(line);
+        previous = Some(*index);
+    }
+    joined
+}
+
+/// Words the purpose as the end of a sentence, such as "to deliver your order".
+#[must_use]
+pub fn purpose(locale: &Locale, purpose: &str) -> Markup {
+    let id = format!("page-for-{purpose}");
+    if locale.has(&id) {
+        locale.say(&id)
+    } else {
+        bdi(purpose)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_is_one_thing_and_a_lone_city_is_a_city() {
+        let locale = Locale::new(Lang::English);
+        let value = |text: &str| text_field(text.to_owned());
+        let street = value("8 rue des Glycines");
+        let postcode = value("69003");
+        let city = value("Lyon");
+        let phone = value("06");
+        let fields = vec![
+            ("contact/me/city", Some(&city)),
+            ("contact/me/phone", Some(&phone)),
+            ("contact/me/street", Some(&street)),
+            ("contact/me/postcode", Some(&postcode)),
+        ];
+        let things = group_fields(&locale, fields);
+        let said: Vec<_> = things
+            .iter()
+            .map(|thing| (thing.label.as_str(), thing.value.as_str()))
+            .collect();
+        assert_eq!(
+            said,
+            [
+                ("Address", "8 rue des Glycines, 69003 Lyon"),
+                ("Phone", "06")
+            ]
+        );
+        assert_eq!(things[0].selectors.len(), 3);
+        assert_eq!(
+            group_fields(&locale, vec![("contact/me/city", Some(&city))])[0].label,
+            "City"
+        );
+    }
+
+    #[test]
+    fn a_label_only_adds_accents_and_signs_to_its_own_field() {
+        assert!(
+            is_spelling_of("Vin préféré", "vin_prefere")
+                && is_spelling_of("N° d’étage", "n_d_etage")
+        );
+        for label in [
+            "Prénom",
+            "Vin préféré (ɴᴏᴛ ꜱʜᴀʀᴇᴅ)",
+            "Vin \u{202e}préféré",
+            &format!("Vin préféré{}", "!".repeat(80)),
+        ] {
+            assert!(!is_spelling_of(label, "vin_prefere"), "{label}");
+        }
+    }
+
+    #[test]
+    fn names_without_a_schema_read_as_words() {
+        let locale = Locale::new(Lang::French);
+        assert_eq!(field_label(&locale, "contact", "phone_2"), "Téléphone 2");
+        assert_eq!(
+            field_label(&locale, "stamp", "year_of_issue"),
+            "Year of issue"
+        );
+        assert_eq!(field_label(&locale, "stamp", "amount"), "Montant");
+        assert_eq!(your_label(&locale, "Téléphone"), "votre téléphone");
+    }
+}

@@ -1,0 +1,484 @@
+//! Posts kept messages for peers that are offline, and receives theirs (`docs/PROTOCOL.md` §27.4).
+//!
+//! A post can't be withdrawn: a market may deliver any that it has ever seen, at any time. So what
+//! a post carries counts as delivered in the step that writes it. A received post is a `Sync` like
+//! any other, which is safe to repeat, except that it never counts as a sign that the peer is
+//! online now.
+
+use std::time::Duration;
+
+use allod_crypto::{SecretKey, sha256};
+
+use super::{
+    EngineState, intake::Source, mailboxes, pending_replies::PostStage, sync::on_peer_alive,
+};
+use crate::{
+    dispatch::capability_entries,
+    exchanges::{rekey, wishes},
+    link::{
+        outgoing::{self, EntryBudget},
+        post_scheduler::{POST_DELAY, PostInFlight, PostOutcome},
+    },
+    model::{
+        id::{OutboundId, RelationshipId},
+        limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
+    },
+    peer::{
+        boxes::derive_slot,
+        capabilities,
+        case::Case,
+        incarnation, log,
+        postings::{PendingReply, Postings},
+        relationship::Relationship,
+    },
+    sharing::{delivery, grant::Grant, usage},
+    step::{
+        command::{DeliveryObstacle, PeerState},
+        effect::{Effect, MarketAction},
+        store::StoreResult,
+        table::Key,
+        tx::{StepResult, Tx},
+    },
+    wire::{
+        extras::Extras,
+        header::{Hash, WireEntry},
+        kept::{KeptBinding, KeptMessage},
+    },
+};
+
+/// The longest time between two checks of a peer for which something is pending. The monotonic
+/// clock stops during sleep.
+const CHECK_WITHIN: Duration = Duration::from_secs(3_600);
+/// How often uses are reported without a session, so that frequent reads do not fill the post.
+const REPORT_EVERY: Duration = Duration::from_secs(3_600);
+/// After so many failed posts an answer is no longer owed. The peer may have closed its mailboxes
+/// for good.
+const ANSWER_ATTEMPTS_MAX: u32 = 10;
+
+/// A kept message that is ready to be sealed.
+struct Draft {
+    kept: KeptMessage,
+    /// Identifies its contents, so that the same are not posted twice.
+    digest: Hash,
+    /// How far it carries our log.
+    through: u64,
+}
+
+impl EngineState {
+    /// Schedules a check of whether a peer needs a post, if it has mailboxes that we can post to.
+    pub(super) fn schedule_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
+        if relationship.boxes.has_shared_market() {
+            self.post_scheduler
+                .schedule(relationship.id, tx.now.running);
+        }
+    }
+
+    /// Replaces a peer's post at once, because something was revoked or removed.
+    pub(super) fn replace_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
+        if relationship.boxes.has_shared_market() {
+            self.post_scheduler
+                .schedule_urgently(relationship.id, tx.now.running);
+        }
+    }
+
+    /// The stage at which a reply starts to wait for a post. A post helps only if the peer is
+    /// offline and has mailboxes.
+    pub(super) fn initial_post_stage(
+        relationship: &Relationship,
+        hindrance: DeliveryObstacle,
+    ) -> PostStage {
+        if hindrance == DeliveryObstacle::Offline && relationship.boxes.has_shared_market() {
+            PostStage::Scheduled
+        } else {
+            PostStage::Skipped
+        }
+    }
+
+    /// Stops replies from waiting for posts that will not be written at once.
+    pub(super) fn skip_delayed_posts(&mut self, tx: &mut Tx<'_>) {
+        for id in self.replies.peers_awaiting_posts() {
+            if !self.post_scheduler.is_due(id, tx.now.running) {
+                self.replies
+                    .advance_post(tx, id, PostStage::Scheduled, PostStage::Skipped);
+            }
+        }
+    }
+
+    /// Checks whether the next peer that is due needs a post, and writes it.
+    pub(super) fn post_next_kept_message(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let Some((id, failures)) = self.post_scheduler.take_due(tx.now.running) else {
+            return Ok(());
+        };
+
+        let mut is_complete = false;
+        match self.sessions.unanswered_since(id) {
+            // A peer whose laptop was closed seems connected until a request times out, and by then
+            // we may be offline too. So it gets a post if it does not answer soon.
+            Some(since) if tx.now.running < since + POST_DELAY => {
+                self.post_scheduler.schedule(id, since + POST_DELAY)
+            }
+            None if self.sessions.is_connected(id) => {}
+            _ => is_complete = self.post_if_due(tx, id, failures)?,
+        }
+
+        let stage = if is_complete {
+            PostStage::InFlight
+        } else {
+            PostStage::Skipped
+        };
+        self.replies
+            .advance_post(tx, id, PostStage::Scheduled, stage);
+        Ok(())
+    }
+
+    /// Posts a kept message to a peer if one is due, and otherwise schedules the next check.
+    /// Returns whether it made a post that carries all that the peer lacks.
+    fn post_if_due(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        failures: u32,
+    ) -> StepResult<bool> {
+        let Some(key) = find_post_key(tx, id)? else {
+            return Ok(false);
+        };
+
+        self.append_pending_entries(tx, id)?;
+        let relationship = Relationship::load(tx, id)?;
+        let postings = Postings::load_or_default(tx, id)?;
+        let own_log = log::load_own(tx, &relationship)?;
+        let first = own_log
+            .acknowledged
+            .min(postings.went_back_to.unwrap_or(u64::MAX))
+            + 1;
+        let budget = EntryBudget {
+            bytes: KEPT_MAX_BYTES,
+            allows_oversized_first: true,
+        };
+        let entries = outgoing::load_entries(tx, &relationship, first, budget)?;
+        let through = first + entries.len() as u64 - 1;
+
+        let mut grants = Grant::load_open_with(tx, id)?;
+        grants.retain(|grant| grant.is_lending(tx.wall()));
+        let mut is_complete = through + 1 == own_log.next_sequence;
+        let mut has_head = true;
+        for grant in &grants {
+            is_complete &= !delivery::is_due(tx, grant)?;
+            // A head would let the peer go on reading what was removed.
+            has_head &=
+                !relationship.may_receive_values() || !delivery::has_due_removal(tx, grant)?;
+        }
+
+        // Only the grants whose lease this post renews matter from here on.
+        let renews_leases = has_head && relationship.state == PeerState::Paired;
+        grants.retain(|grant| renews_leases && grant.lease().is_some());
+        let shortest_lease = grants.iter().filter_map(Grant::lease).min();
+        let digest = post_digest(&relationship, &entries, has_head);
+        let due_in = postings.time_until_due(
+            tx.wall(),
+            own_log.has_unacknowledged().then_some(digest),
+            shortest_lease,
+        );
+        if due_in != Some(Duration::ZERO) {
+            self.schedule_next_check(tx, &relationship, due_in)?;
+            return Ok(false);
+        }
+
+        delivery::mark_once_delivered(tx, &relationship)?;
+        for mut grant in grants {
+            grant.posted_at = grant.posted_at.max(Some(tx.wall()));
+            grant.save(tx);
+        }
+
+        let mut sync = outgoing::build_sync(tx, &relationship, entries)?;
+        if !has_head {
+            sync.heads.clear();
+        }
+        let kept = KeptMessage {
+            at: tx.wall(),
+            sync,
+        };
+        let draft = Draft {
+            kept,
+            digest,
+            through,
+        };
+        self.send_kept_message(tx, &relationship, &key, draft, failures)?;
+        Ok(is_complete)
+    }
+
+    /// Schedules the next check of a peer that needs no post now, if it will need one or has uses
+    /// to be reported.
+    fn schedule_next_check(
+        &mut self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        due_in: Option<Duration>,
+    ) -> StoreResult<()> {
+        let has_uses = peer.state == PeerState::Paired && tx.has_any(&Key::uses_of(peer.id))?;
+        let wait = match due_in {
+            Some(wait) => wait.min(CHECK_WITHIN),
+            None if has_uses => CHECK_WITHIN,
+            None => return Ok(()),
+        };
+        self.post_scheduler.schedule(peer.id, tx.now.running + wait);
+        Ok(())
+    }
+
+    /// Appends the entries that a session would send at its beginning, as far as they fit into a
+    /// post.
+    fn append_pending_entries(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+        let relationship = Relationship::load(tx, id)?;
+        for mut grant in delivery::grants_due_to(tx, id)? {
+            if has_space_in_post(tx, &relationship)? {
+                delivery::cut_without_waiting(tx, &relationship, &mut grant)?;
+            }
+        }
+        if !has_space_in_post(tx, &relationship)? {
+            return Ok(());
+        }
+
+        let next_before = log::load_own(tx, &relationship)?.next_sequence;
+        let reported_at = Postings::load_or_default(tx, id)?.reported_at;
+        let now = tx.wall();
+        if relationship.state == PeerState::Paired
+            && (now < reported_at || now.since(reported_at) >= REPORT_EVERY)
+        {
+            usage::send_report(tx, &relationship)?;
+            if log::load_own(tx, &relationship)?.next_sequence > next_before {
+                Postings::update(tx, id, |row| row.reported_at = now)?;
+            }
+        }
+
+        // A copy of the holder's keys opens every post until they change, so that must not wait for
+        // a session.
+        rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
+        rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
+        capability_entries::announce_if_changed(tx, &relationship)?;
+        self.send_profile_if_changed(tx, Relationship::load(tx, id)?)
+    }
+
+    /// Seals a kept message, and posts it to the peer's mailboxes. `failures` counts the posts that
+    /// failed before it.
+    fn send_kept_message(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        key: &SecretKey,
+        draft: Draft,
+        failures: u32,
+    ) -> StoreResult<()> {
+        let Draft {
+            kept,
+            digest,
+            through,
+        } = draft;
+        let own_log = log::load_own(tx, relationship)?;
+        let their_log = log::load_peer(tx, relationship)?;
+        let binding = KeptBinding {
+            tag: relationship.tag,
+            writer: relationship.side.role(),
+            writers_log: own_log.log,
+            readers_log: their_log.log,
+        };
+        let post = kept.seal(key, &binding, derive_slot(&relationship.box_seed()), tx.rng);
+        let outbound_id = self.new_outbound_id();
+
+        let flight = PostInFlight {
+            peer: relationship.id,
+            digest,
+            at: kept.at,
+            log: own_log.log,
+            through,
+            acknowledges: their_log.last_hash,
+            size_bytes: post.len(),
+        };
+
+        self.post_scheduler
+            .start_post(outbound_id, flight, failures, tx.now.running);
+        tx.push_effect(Effect::Market(MarketAction::Store {
+            outbound_id,
+            boxes: relationship.boxes.shared_boxes().collect(),
+            post,
+        }));
+        Ok(())
+    }
+
+    /// Handles a market's answer to a post.
+    pub(super) fn on_post_ended(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+        outcome: PostOutcome,
+    ) -> StepResult<()> {
+        let Some((flight, failures)) =
+            self.post_scheduler
+                .finish_post(outbound_id, outcome, tx.now.running)
+        else {
+            return Ok(());
+        };
+        self.replies
+            .advance_post(tx, flight.peer, PostStage::InFlight, outcome.into());
+
+        let Some(mut relationship) = Relationship::find(tx, flight.peer)? else {
+            return Ok(());
+        };
+
+        // A restore may have ended the log that the post carried.
+        let is_current_log = flight.log == log::load_own(tx, &relationship)?.log;
+        let through = if is_current_log { flight.through } else { 0 };
+        let is_stored = outcome == PostOutcome::Stored;
+        let is_answered =
+            is_stored && log::load_peer(tx, &relationship)?.last_hash == flight.acknowledges;
+        Postings::update(tx, flight.peer, |row| {
+            if is_stored {
+                row.mark_stored(flight.digest, flight.at, through);
+            }
+            if is_answered || failures >= ANSWER_ATTEMPTS_MAX {
+                row.pending_reply = PendingReply::Nothing;
+            }
+        })?;
+        Ok(mailboxes::update_mailboxes(tx, &mut relationship)?)
+    }
+
+    /// Receives a post from the mailbox that we have for a peer. Anybody may have put it there, so
+    /// one that does not open is dropped.
+    pub(super) fn on_post_collected(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+        post: &[u8],
+    ) -> StepResult<()> {
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
+
+        let binding = incoming_binding(tx, &relationship)?;
+        let open = |(generation, key)| Some((generation, KeptMessage::open(post, &key, &binding)?));
+        let Some((generation, KeptMessage { at, sync })) =
+            relationship.forward_keys().find_map(open)
+        else {
+            return self.receive_posted_recall(tx, Some(id), post);
+        };
+
+        let is_fresh = Postings::load_or_default(tx, id)?.last_received_at < at
+            && at <= tx.wall().after(CLOCK_AHEAD_MAX);
+        let has_entries = !sync.entries.is_empty();
+        let have = sync.have.first().map(|have| have.sequence);
+        let acknowledged_before = log::load_own(tx, &relationship)?.acknowledged;
+        let next_before = log::load_peer(tx, &relationship)?.next_sequence;
+
+        rekey::drop_older_generations(tx, &mut relationship, generation)?;
+        self.receive_sync(tx, Source::Kept { peer: id, is_fresh }, sync)?;
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
+
+        let acknowledged = log::load_own(tx, &relationship)?.acknowledged;
+        let next = log::load_peer(tx, &relationship)?.next_sequence;
+        if !is_fresh && acknowledged == acknowledged_before && next == next_before {
+            return Ok(());
+        }
+
+        let has_new_entries = next > next_before;
+        if is_fresh {
+            on_peer_alive(tx, &mut relationship, at)?;
+        }
+        if has_new_entries {
+            wishes::recheck_choices(tx, id)?;
+        }
+
+        let owed = match self.sessions.newest(id) {
+            Some(session) => {
+                self.sessions.request_sync(session);
+                PendingReply::Nothing
+            }
+            None if has_new_entries => PendingReply::Answer,
+            None if has_entries && is_fresh => PendingReply::Reminder,
+            None => PendingReply::Nothing,
+        };
+
+        Postings::update(tx, id, |row| {
+            row.pending_reply = row.pending_reply.max(owed);
+            if is_fresh {
+                row.last_received_at = at;
+                row.went_back_to = have.filter(|have| *have < acknowledged);
+            } else if acknowledged > acknowledged_before {
+                row.went_back_to = None;
+            }
+        })?;
+        mailboxes::update_mailboxes(tx, &mut relationship)?;
+        self.schedule_post(tx, &relationship);
+        Ok(())
+    }
+}
+
+/// The key for a post to this peer; none if it can't be posted to. It is of the generation that our
+/// hellos use, which the peer has even in the middle of a change of keys.
+fn find_post_key(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
+    let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.has_shared_market())
+    else {
+        return Ok(None);
+    };
+
+    let reads_kept_messages =
+        capabilities::peer_reads(tx, id, (KeptMessage::KIND, 1), &Extras::default())?;
+    if !reads_kept_messages
+        || peer.state == PeerState::Pending
+        || incarnation::awaits_peer(tx, &peer)?
+    {
+        return Ok(None);
+    }
+
+    Ok(peer
+        .forward_keys()
+        .find(|(generation, _)| *generation == peer.hello_generation)
+        .map(|(_, key)| key))
+}
+
+/// What this peer's posts are bound to. A restored home has a new log, so it opens none of those
+/// that could revive what has ended since its backup.
+fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<KeptBinding> {
+    let writers_log = log::load_peer(tx, peer)?.log;
+    let readers_log = log::load_own(tx, peer)?.log;
+    Ok(KeptBinding {
+        tag: peer.tag,
+        writer: peer.side.role().other(),
+        writers_log,
+        readers_log,
+    })
+}
+
+/// Whether so few entries are unacknowledged that more may be appended, and a revocation still fits
+/// into the post after them.
+fn has_space_in_post(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+    let own = log::load_own(tx, relationship)?;
+    let unacknowledged = own.acknowledged + 1..own.next_sequence;
+    if unacknowledged.end - unacknowledged.start >= KEPT_AHEAD_MAX {
+        return Ok(false);
+    }
+
+    let mut bytes = 0;
+    for sequence in unacknowledged {
+        let entry = log::load_wire_entry(tx, relationship.id.scope(own.log), sequence)?;
+        bytes += entry.map_or(0, |entry| entry.size_bytes());
+    }
+    Ok(bytes < KEPT_AHEAD_MAX_BYTES)
+}
+
+/// A hash that tells one post from another, apart from its time and its `have`.
+fn post_digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool) -> Hash {
+    let mailbox_names: Vec<u8> = relationship
+        .boxes
+        .shared_boxes()
+        .flat_map(|(_, name)| name.0)
+        .collect();
+    let mut parts: Vec<&[u8]> = vec![&mailbox_names, if has_head { b"1" } else { b"0" }];
+    for entry in entries {
+        parts.extend([
+            entry.signature.as_slice(),
+            if entry.payload.is_empty() { b"0" } else { b"1" },
+        ]);
+    }
+    sha256(&parts)
+}

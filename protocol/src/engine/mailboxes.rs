@@ -1,0 +1,296 @@
+//! Reaches peers through markets, and keeps our mailboxes there open (`docs/PROTOCOL.md` §27).
+//!
+//! A link through a mailbox is an ordinary link, with two differences. It serves only the peer that
+//! its mailbox is for, or two peers could find out that they know the same node. And a failure on
+//! it may be the market's, so it never counts as a refusal by the peer.
+
+use super::EngineState;
+use crate::{
+    dispatch::cases::wants_contact,
+    model::{
+        address::any_is_open_to_all,
+        id::{InvitationId, Link, OutboundId, RelationshipId},
+        market::MarketAccess,
+    },
+    peer::{
+        boxes::{self, BoxNeed},
+        log, markets,
+        pairing::{invitation::Scanned, invitation_boxes},
+        platform::Platform,
+        postings::{PendingReply, Postings},
+        relationship::{PeerRef, Relationship},
+    },
+    step::{
+        effect::{BoxAudience, Effect, MarketAction, MarketRoute},
+        store::StoreResult,
+        table::{Key, Table},
+        tx::{StepResult, Tx},
+    },
+    wire::{body::Profile, pair::PairRequest},
+};
+
+/// How many relationships one step of a review looks at.
+const REVIEW_PAGE_SIZE: usize = 100;
+
+/// A pass over all relationships with mailboxes, after a start or a change of our markets.
+#[derive(Clone, Copy)]
+pub(super) struct MailboxReview {
+    after: Option<RelationshipId>,
+    /// Whether this is the pass after a start, when the driver knows none of the mailboxes yet.
+    is_first: bool,
+}
+
+impl MailboxReview {
+    pub(super) const FIRST: Self = Self {
+        after: None,
+        is_first: true,
+    };
+}
+
+/// The effect that dials these addresses and, if there are any, these mailboxes.
+pub(super) fn dial_effect(
+    outbound_id: OutboundId,
+    addresses: Vec<String>,
+    boxes: Vec<MarketRoute>,
+) -> Effect {
+    if boxes.is_empty() {
+        Effect::Dial {
+            outbound_id,
+            addresses,
+        }
+    } else {
+        Effect::Market(MarketAction::Dial {
+            outbound_id,
+            addresses,
+            boxes,
+        })
+    }
+}
+
+/// Dials these addresses, and the mailboxes that an invitation or a counter code names.
+pub(super) fn dial_inviter(
+    tx: &mut Tx<'_>,
+    outbound_id: OutboundId,
+    addresses: Vec<String>,
+    scanned: &Scanned,
+) -> StoreResult<()> {
+    let our_markets = markets::load_ours(tx)?;
+    let mailboxes = scanned.boxes_for(Platform::load(tx)?);
+    let routes = boxes::routes_to(tx, &our_markets, &mailboxes);
+    tx.push_effect(dial_effect(outbound_id, addresses, routes));
+    Ok(())
+}
+
+/// Dials a person who chose an offer. Anybody can choose, so only their mailboxes at our own
+/// markets are dialled.
+pub(super) fn dial_chooser(
+    tx: &mut Tx<'_>,
+    outbound_id: OutboundId,
+    scanned: &Scanned,
+) -> StoreResult<()> {
+    let our_markets = markets::load_ours(tx)?;
+    let mut mailboxes = scanned.boxes_for(Platform::load(tx)?);
+    mailboxes.retain(|mailbox| {
+        our_markets
+            .iter()
+            .any(|market| market.url == mailbox.market)
+    });
+    let routes = boxes::routes_to(tx, &our_markets, &mailboxes);
+    tx.push_effect(dial_effect(outbound_id, Vec::new(), routes));
+    Ok(())
+}
+
+/// Opens and closes a relationship's mailboxes, so that they match our markets and its state.
+pub(super) fn update_mailboxes(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+) -> StoreResult<()> {
+    if !relationship.boxes.is_needed {
+        return Ok(());
+    }
+
+    let our_markets = markets::load_ours(tx)?;
+    let has_old_mailboxes = relationship
+        .boxes
+        .at_former_markets(&our_markets)
+        .next()
+        .is_some()
+        || !relationship.legacy_boxes.is_empty();
+    let usage = if has_old_mailboxes && relationship.is_lending_to_us(tx)? {
+        BoxNeed::HoldingGrants
+    } else if wants_contact(tx, relationship)?
+        || Postings::load_or_default(tx, relationship.id)?.pending_reply != PendingReply::Nothing
+    {
+        BoxNeed::Open
+    } else {
+        BoxNeed::Settled
+    };
+
+    let mut mailboxes = relationship.boxes.clone();
+    mailboxes.update_own_markets(&our_markets, usage);
+    relationship.set_boxes(tx, mailboxes);
+
+    if !relationship.legacy_boxes.is_empty() && usage != BoxNeed::HoldingGrants {
+        let peer_knows_new_mailboxes = !relationship.boxes.needs_announcing
+            && !log::load_own(tx, relationship)?.has_unacknowledged();
+        if peer_knows_new_mailboxes || usage == BoxNeed::Settled {
+            relationship.close_legacy_boxes(tx);
+        }
+    }
+    Ok(())
+}
+
+/// Has the driver open, after a start, those `previous` mailboxes that a relationship still uses,
+/// and its legacy ones.
+fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<MarketAccess>) {
+    let serves = BoxAudience::Peer(relationship.id);
+    previous.retain(|mailbox| relationship.boxes.own_markets.contains(mailbox));
+    boxes::move_boxes(tx, &relationship.box_seed(), serves, &[], &previous);
+
+    let legacy_seed = relationship.legacy_box_seed();
+    boxes::move_boxes(tx, &legacy_seed, serves, &[], &relationship.legacy_boxes);
+}
+
+impl EngineState {
+    /// Gives a relationship mailboxes if it needs them, before this profile is sent to the peer.
+    pub(super) fn provide_mailboxes(
+        &self,
+        tx: &mut Tx<'_>,
+        relationship: &mut Relationship,
+        our_profile: &Profile,
+    ) -> StoreResult<()> {
+        let is_public = any_is_open_to_all(&our_profile.addresses)
+            || any_is_open_to_all(&relationship.their_profile.addresses);
+        if !relationship.boxes.is_needed && (!is_public || self.is_through_market(relationship.id))
+        {
+            let mut mailboxes = relationship.boxes.clone();
+            mailboxes.mark_needed(&markets::load_ours(tx)?);
+            relationship.set_boxes(tx, mailboxes);
+        }
+        update_mailboxes(tx, relationship)
+    }
+
+    /// Moves the mailboxes of pairings to our present markets, and restarts the review of all
+    /// others.
+    pub(super) fn on_markets_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        invitation_boxes::apply_market_changes(tx)?;
+        self.mailbox_review = Some(MailboxReview {
+            after: None,
+            is_first: self.mailbox_review.is_some_and(|review| review.is_first),
+        });
+        self.review_mailboxes(tx)
+    }
+
+    /// Updates the mailboxes of the review's next page of relationships.
+    pub(super) fn review_mailboxes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let Some(MailboxReview { after, is_first }) = self.mailbox_review.take() else {
+            return Ok(());
+        };
+
+        let page = tx.scan::<PeerRef>(
+            &Key::table(Table::PeersWithBoxes),
+            after.map(Key::peer_with_boxes).as_ref(),
+            REVIEW_PAGE_SIZE,
+        )?;
+        if page.len() == REVIEW_PAGE_SIZE {
+            self.mailbox_review = Some(MailboxReview {
+                after: page.last().map(|(_, PeerRef(id))| *id),
+                is_first,
+            });
+        }
+
+        tx.prefetch(
+            [Table::Relationships],
+            page.iter().map(|(_, PeerRef(id))| *id),
+        )?;
+        for (_, PeerRef(id)) in page {
+            let mut relationship = Relationship::load(tx, id)?;
+            let previous = relationship.boxes.own_markets.clone();
+            update_mailboxes(tx, &mut relationship)?;
+            self.schedule_post(tx, &relationship);
+            if is_first {
+                reopen_mailboxes(tx, &relationship, previous);
+            } else if previous != relationship.boxes.own_markets {
+                // The peer may be reachable now, and has to learn our new mailboxes.
+                tx.note_has_news(id);
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the session that we use with a peer goes through a market.
+    pub(super) fn is_through_market(&self, peer: RelationshipId) -> bool {
+        self.sessions
+            .newest(peer)
+            .is_some_and(|session| session.link.is_through_market())
+    }
+
+    /// Whether we answer this peer's hello over a link that came through one of our mailboxes.
+    /// `None` for other links.
+    pub(super) fn mailbox_admits(
+        &self,
+        tx: &Tx<'_>,
+        link: Link,
+        peer: RelationshipId,
+    ) -> StoreResult<Option<bool>> {
+        Ok(match self.mailbox_links.get(&link) {
+            None => None,
+            Some(BoxAudience::Peer(own)) => Some(*own == peer),
+            Some(BoxAudience::Counter) => Some(true),
+            Some(BoxAudience::Invitation(id)) => Some(
+                self.pairings.was_paired_over(link, peer)
+                    || invitation_boxes::accepts_hellos(tx, *id)?,
+            ),
+        })
+    }
+
+    /// Whether a link may carry this pairing request. An invitation's mailbox serves no other
+    /// invitation.
+    pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
+        match (self.mailbox_links.get(&link), request) {
+            (Some(BoxAudience::Peer(_)), _) => false,
+            (Some(BoxAudience::Counter), _) | (_, PairRequest::Declined { .. }) => true,
+            (Some(BoxAudience::Invitation(id)), PairRequest::Named { name, .. }) => {
+                // The last byte may be a shard's number.
+                tx.invitation_tag(name)[..15] == id.as_bytes()[..15]
+            }
+            (Some(BoxAudience::Invitation(_)), _) => {
+                matches!(
+                    request,
+                    PairRequest::Third { .. } | PairRequest::Fifth { .. }
+                )
+            }
+            (None, _) => !link.is_through_market(),
+        }
+    }
+
+    /// Tries the mailboxes of a pairing at whose address a stranger answered. Returns whether there
+    /// are any to try.
+    pub(super) fn retry_pairing_through_mailboxes(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+    ) -> StepResult<bool> {
+        let Some((link, scanned)) = self.pairings.fall_back_to_boxes(tx, id)? else {
+            return Ok(false);
+        };
+        self.close_link_if_unused(tx, link, None);
+
+        let outbound_id = self.new_outbound_id();
+        self.pairings.register_outbound(outbound_id, id);
+        dial_inviter(tx, outbound_id, Vec::new(), &scanned)?;
+        Ok(true)
+    }
+
+    /// Closes the mailboxes of finished invitations, except those that still carry a session.
+    pub(super) fn close_invitation_mailboxes(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let mailbox_links = &self.mailbox_links;
+        let protected_links = &self.protected_links;
+        let has_session = |id| {
+            protected_links
+                .iter()
+                .any(|link| mailbox_links.get(link) == Some(&BoxAudience::Invitation(id)))
+        };
+        self.pairings.close_spent_boxes(tx, has_session)
+    }
+}

@@ -1,0 +1,277 @@
+//! Finds a peer that has moved (`docs/PROTOCOL.md` §7.4).
+//!
+//! The new addresses come from an invitation that our user attributes to the peer, or from the file
+//! at its domain. No pairing takes place. We send a hello as in any other dial, so the inviter sees
+//! one relationship's route and nothing of the others, and only the peer itself can answer. Nothing
+//! is stored unless it does.
+
+use std::time::Duration;
+
+use super::{EngineState, mailboxes};
+use crate::{
+    dispatch::cases::wants_contact,
+    model::{
+        address::group_by_host_and_port,
+        codec::Coded,
+        id::{Link, OutboundId, RelationshipId},
+        limits::ADDRESSES_MAX,
+        market::MarketUrl,
+        refusal::Refusal,
+    },
+    operations::{restore, view},
+    peer::{domain, log, pairing::invitation::parse_scanned, relationship::Relationship},
+    step::{
+        command::{self, Command, PeerState, Ticket},
+        effect::{Effect, SessionRef},
+        tx::{StepResult, Tx},
+    },
+    wire::session::SessionAnswer,
+};
+
+const SEARCHES_MAX: usize = 8;
+/// A hello that fails sooner than this counts as refused, and a later failure as no answer.
+const REFUSED_WITHIN: Duration = Duration::from_secs(10);
+
+/// A `Moved` command that waits for the peer to answer at its new addresses.
+pub(super) struct Search {
+    ticket: Ticket,
+    peer: RelationshipId,
+    addresses: Vec<String>,
+    markets: Vec<MarketUrl>,
+    /// The link of our hello and when it was sent. `None` during the dial.
+    hello: Option<(Link, Duration)>,
+    /// Whether the hello uses the restore keys, because the current ones were refused.
+    uses_restore_keys: bool,
+    /// The hosts and ports that are dialled alone once a hello was refused, since they may lead to
+    /// different shards.
+    untried_endpoints: Vec<Vec<String>>,
+    /// Whether any node has refused a hello of this search.
+    was_refused: bool,
+}
+
+impl EngineState {
+    /// Dials an invitation's addresses and mailboxes in search of a known peer. The invitation's
+    /// secret is not used, so it may have expired.
+    pub(super) fn search_moved_peer(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        text: &str,
+        peer: &str,
+    ) -> StepResult<()> {
+        let relationship = Relationship::resolve(tx, peer)?;
+        if relationship.state == PeerState::Pending {
+            return Err(Refusal::PeerPending {
+                peer: relationship.petname,
+            }
+            .into());
+        }
+
+        if !wants_contact(tx, &relationship)? {
+            return Err(Refusal::PeerClosed {
+                peer: relationship.petname,
+            }
+            .into());
+        }
+
+        let scanned = parse_scanned(text)?;
+        let platform = self.settings.platform;
+        let mut addresses = scanned.addresses_for(platform);
+        let markets = scanned.markets_for(platform);
+        addresses.truncate(ADDRESSES_MAX);
+        if self.searches.len() >= SEARCHES_MAX {
+            return Err(Refusal::Busy {}.into());
+        }
+
+        let outbound_id = self.new_outbound_id();
+        mailboxes::dial_inviter(tx, outbound_id, addresses.clone(), &scanned)?;
+
+        let mut endpoints = group_by_host_and_port(&addresses);
+        if endpoints.len() == 1 {
+            endpoints.clear();
+        }
+        let search = Search {
+            ticket,
+            peer: relationship.id,
+            addresses,
+            markets,
+            hello: None,
+            uses_restore_keys: false,
+            untried_endpoints: endpoints,
+            was_refused: false,
+        };
+        self.searches.insert(outbound_id, search);
+        Ok(())
+    }
+
+    /// Sends a search's hello over the link that its dial has opened.
+    pub(super) fn on_search_connected(
+        &mut self,
+        tx: &mut Tx<'_>,
+        link: Link,
+        dial: OutboundId,
+    ) -> StepResult<()> {
+        self.on_link_up(tx, link, Some(dial))?;
+        match self.searches.remove(&dial) {
+            Some(search) => self.send_search_hello(tx, search, link),
+            None => Ok(()),
+        }
+    }
+
+    fn send_search_hello(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> StepResult<()> {
+        let Some(relationship) = Relationship::find(tx, search.peer)? else {
+            return self.retry_or_fail_search(tx, search);
+        };
+
+        let keys = restore::keys_for_hello(tx, &relationship, search.uses_restore_keys)?;
+        let search = Search {
+            hello: Some((link, tx.now.running)),
+            ..search
+        };
+        let Some(outbound_id) = self.send_hello_with_keys(tx, &relationship, &keys, link) else {
+            return self.retry_or_fail_search(tx, search);
+        };
+        self.searches.insert(outbound_id, search);
+        Ok(())
+    }
+
+    /// Handles a search's result. `answer` is the answer to its hello, or `None` if the dial or the
+    /// hello failed.
+    pub(super) fn on_search_ended(
+        &mut self,
+        tx: &mut Tx<'_>,
+        outbound_id: OutboundId,
+        answer: Option<&[u8]>,
+    ) -> StepResult<()> {
+        let Some(mut search) = self.searches.remove(&outbound_id) else {
+            return Ok(());
+        };
+        let Some(hello) = self.sessions.take_hello(outbound_id) else {
+            return self.retry_or_fail_search(tx, search);
+        };
+        let Some((link, sent_at)) = search.hello else {
+            return self.retry_or_fail_search(tx, search);
+        };
+
+        if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
+            && let Ok(session) = self
+                .sessions
+                .finish_handshake(hello, &noise, tx.now.running)
+        {
+            return self.on_moved_peer_found(tx, search, session);
+        }
+
+        let is_refused = self.links.contains(&link)
+            && (answer.is_some() || tx.now.running < sent_at + REFUSED_WITHIN);
+        if is_refused && !search.uses_restore_keys {
+            // A company that moved may have been restored from a backup.
+            search.uses_restore_keys = true;
+            return self.send_search_hello(tx, search, link);
+        }
+
+        search.was_refused |= is_refused && !link.is_through_market();
+        self.retry_or_fail_search(tx, search)
+    }
+
+    /// Stores the addresses and markets at which the peer has answered, and replies to the command.
+    fn on_moved_peer_found(
+        &mut self,
+        tx: &mut Tx<'_>,
+        search: Search,
+        session: SessionRef,
+    ) -> StepResult<()> {
+        self.on_session_authenticated(tx, session)?;
+        let mut relationship = Relationship::load(tx, search.peer)?;
+        relationship.fallback_addresses.from_invitation = search.addresses.clone();
+        relationship.boxes.allow_markets(&search.markets);
+        relationship.save(tx);
+        self.send_profile_if_changed(tx, Relationship::load(tx, search.peer)?)?;
+
+        // The reply waits for the entries that the peer missed, so that it can say whether they
+        // arrived.
+        let own_log = log::load_own(tx, &relationship)?;
+        let mut deliveries = Vec::new();
+        if own_log.has_unacknowledged() {
+            deliveries.push(self.entry_delivery(&relationship, own_log.next_sequence - 1));
+        }
+        let output = command::Moved::box_output((relationship.petname, search.addresses));
+        self.replies
+            .reply_when_delivered(tx, search.ticket, output, deliveries);
+        Ok(())
+    }
+
+    /// Handles the searches whose hello was pending on a link that closed.
+    pub(super) fn fail_searches_on_link(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
+        let uses_link = |search: &Search| search.hello.is_some_and(|(used, _)| used == link);
+        let failed: Vec<_> = self
+            .searches
+            .extract_if(.., |_, search| uses_link(search))
+            .collect();
+        for (_, search) in failed {
+            self.retry_or_fail_search(tx, search)?;
+        }
+        Ok(())
+    }
+
+    /// Gives up the addresses that were dialled. After a refusal it dials the next endpoint, if
+    /// there is one. Otherwise the command is refused.
+    fn retry_or_fail_search(&mut self, tx: &mut Tx<'_>, mut search: Search) -> StepResult<()> {
+        if let Some((link, _)) = search.hello {
+            self.close_link_if_unused(tx, link, None);
+            self.dial_again_later(tx, search.peer);
+        }
+
+        if let Some(addresses) = search.untried_endpoints.pop()
+            && search.was_refused
+        {
+            let outbound_id = self.new_outbound_id();
+            tx.push_effect(Effect::Dial {
+                outbound_id,
+                addresses: addresses.clone(),
+            });
+            let next = Search {
+                addresses,
+                hello: None,
+                uses_restore_keys: false,
+                ..search
+            };
+            self.searches.insert(outbound_id, next);
+            return Ok(());
+        }
+
+        let peer = Relationship::find(tx, search.peer)?
+            .map(|relationship| relationship.petname)
+            .unwrap_or_default();
+        let refusal = if search.was_refused {
+            Refusal::NotThatPeer { peer }
+        } else {
+            Refusal::MovedSilent { peer }
+        };
+        tx.reply(search.ticket, Err(refusal));
+        Ok(())
+    }
+
+    /// Handles a dial that did not reach a peer, by scheduling a new read of its domain's file.
+    /// Both are retried sooner while the end of a grant is undelivered.
+    pub(super) fn on_peer_unreached(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: RelationshipId,
+    ) -> StepResult<()> {
+        if !self.sessions.is_connected(id) {
+            // A reply may wait for this dial, if the peer had only dismissed us.
+            self.replies.stop_waiting_for(tx, id);
+        }
+        let Some(relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
+
+        let undelivered = view::undelivered_ends(tx, &relationship)?;
+        if undelivered.is_some() {
+            self.dialler.shorten_backoff(id, tx.now.running);
+        }
+
+        let ended_at = undelivered.map(|undelivered| undelivered.ended);
+        Ok(domain::schedule_address_fetch(tx, &relationship, ended_at)?)
+    }
+}

@@ -1,0 +1,465 @@
+//! Holds replies until a peer acknowledges an entry or answers a live read.
+//!
+//! A command's writes are already durable. Waiting for an acknowledgement only decides whether the
+//! reply says `delivered`, `kept` or `queued`.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use crate::{
+    link::post_scheduler::PostOutcome,
+    model::{
+        id::{GrantId, Pseudonym, RelationshipId},
+        refusal::Refusal,
+    },
+    step::{
+        command::{
+            self, AnyOutput, Command, Delivery, DeliveryObstacle, DeliveryStatus, FieldView, Ticket,
+        },
+        effect::Effect,
+        tx::Tx,
+    },
+};
+
+/// How long a reply waits for peers that are connected.
+const DELIVERY_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long a command waits for the answers to its live reads.
+const LIVE_READ_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The delivery of a command's entry to one peer, for which the reply waits.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PendingDelivery {
+    pub relationship: RelationshipId,
+    pub petname: String,
+    /// The entry's sequence. `None` if nothing could be sent yet.
+    pub sequence: Option<u64>,
+    /// The reason to report if the entry is not acknowledged in time.
+    pub hindrance: DeliveryObstacle,
+    pub post_stage: PostStage,
+    /// Set if a recall carries the same revocations.
+    pub recall: Option<RecallProgress>,
+}
+
+/// How far the recall of a command's revocations has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RecallProgress {
+    pub post_stage: PostStage,
+    /// Whether the peer accepts no entry of ours, but may well answer the recall in time.
+    pub awaits_receipt: bool,
+}
+
+/// How far a kept message with a command's entries has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PostStage {
+    /// None will be stored in time.
+    Skipped,
+    /// One is about to be written.
+    Scheduled,
+    InFlight,
+    Stored,
+    /// No market took it.
+    Refused,
+}
+
+impl PostStage {
+    fn is_final(self) -> bool {
+        matches!(self, Self::Skipped | Self::Stored | Self::Refused)
+    }
+}
+
+impl From<PostOutcome> for PostStage {
+    fn from(outcome: PostOutcome) -> Self {
+        match outcome {
+            PostOutcome::Stored => Self::Stored,
+            PostOutcome::Failed => Self::Refused,
+        }
+    }
+}
+
+/// A command's reply that waits for deliveries.
+struct PendingReply {
+    ticket: Ticket,
+    output: AnyOutput,
+    deliveries: Vec<(PendingDelivery, Delivery)>,
+    deadline: Duration,
+}
+
+/// The stored copies that a reply returns together with live values. They count as used only if it
+/// succeeds.
+pub struct CopiesRead {
+    /// Each copy's grant, and the index of its selector there.
+    pub selectors: Vec<(GrantId, u16)>,
+    pub reason: String,
+}
+
+/// A `PendingGet` command that waits for live values.
+struct PendingGet {
+    ticket: Ticket,
+    views: Vec<Option<FieldView>>,
+    copies: CopiesRead,
+    peer: String,
+    deadline: Duration,
+}
+
+/// A live read under way.
+#[derive(Clone, Debug)]
+pub struct LiveRead {
+    /// The id of the command that waits for it.
+    pub get: u64,
+    /// The position of its value in that command's reply.
+    pub index: usize,
+    pub relationship: RelationshipId,
+    pub grant: GrantId,
+    pub selector: u16,
+    pub record: Option<Pseudonym>,
+    pub path: String,
+}
+
+/// All replies that wait.
+#[derive(Default)]
+pub struct PendingReplies {
+    replies: Vec<PendingReply>,
+    gets: BTreeMap<u64, PendingGet>,
+    reads: BTreeMap<[u8; 16], LiveRead>,
+    next_get: u64,
+}
+
+impl PendingReplies {
+    /// Replies once all connected peers have acknowledged their entry, or at the deadline.
+    pub fn reply_when_delivered(
+        &mut self,
+        tx: &mut Tx<'_>,
+        ticket: Ticket,
+        output: AnyOutput,
+        deliveries: Vec<PendingDelivery>,
+    ) {
+        let reply = PendingReply {
+            ticket,
+            output,
+            deliveries: deliveries
+                .into_iter()
+                .map(|pending| (pending, Delivery::Queued))
+                .collect(),
+            deadline: tx.now.running + DELIVERY_TIMEOUT,
+        };
+        if reply.is_ready() {
+            reply.send(tx);
+        } else {
+            self.replies.push(reply);
+        }
+    }
+
+    /// Records that a peer has acknowledged our log up to `through`.
+    pub fn on_acknowledged(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, through: u64) {
+        for (pending, delivery) in self.deliveries_to(relationship) {
+            if pending.sequence.is_some_and(|sequence| sequence <= through) {
+                *delivery = Delivery::Delivered;
+            }
+        }
+        self.send_replies_where(tx, PendingReply::is_ready);
+    }
+
+    /// The peers for which a reply waits until a post is written.
+    #[must_use]
+    pub fn peers_awaiting_posts(&self) -> Vec<RelationshipId> {
+        self.replies
+            .iter()
+            .flat_map(|reply| &reply.deliveries)
+            .filter(|(pending, _)| pending.post_stage == PostStage::Scheduled)
+            .map(|(pending, _)| pending.relationship)
+            .collect()
+    }
+
+    /// Moves the replies that wait for a post to this peer from one stage to the next.
+    pub fn advance_post(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: RelationshipId,
+        from: PostStage,
+        to: PostStage,
+    ) {
+        for (pending, delivery) in self.deliveries_to(relationship) {
+            if pending.post_stage == from {
+                pending.post_stage = to;
+                if to == PostStage::Stored {
+                    *delivery = Delivery::Kept.max(*delivery);
+                }
+            }
+        }
+        self.send_replies_where(tx, PendingReply::is_ready);
+    }
+
+    /// Like [`Self::advance_post`], for the post of a recall.
+    pub fn advance_recall(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: RelationshipId,
+        from: PostStage,
+        to: PostStage,
+    ) {
+        for (recall, delivery) in self.recalls_to(relationship) {
+            if recall.post_stage == from {
+                recall.post_stage = to;
+                if to == PostStage::Stored {
+                    *delivery = Delivery::Kept.max(*delivery);
+                }
+            }
+        }
+        self.send_replies_where(tx, PendingReply::is_ready);
+    }
+
+    /// Records a peer's receipt of all that we have recalled.
+    pub fn on_recall_confirmed(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
+        for (_, delivery) in self.recalls_to(relationship) {
+            *delivery = Delivery::Delivered;
+        }
+        self.send_replies_where(tx, PendingReply::is_ready);
+    }
+
+    fn deliveries_to(
+        &mut self,
+        relationship: RelationshipId,
+    ) -> impl Iterator<Item = &mut (PendingDelivery, Delivery)> {
+        self.replies
+            .iter_mut()
+            .flat_map(|reply| &mut reply.deliveries)
+            .filter(move |(pending, _)| pending.relationship == relationship)
+    }
+
+    fn recalls_to(
+        &mut self,
+        relationship: RelationshipId,
+    ) -> impl Iterator<Item = (&mut RecallProgress, &mut Delivery)> {
+        self.deliveries_to(relationship)
+            .filter_map(|(pending, delivery)| Some((pending.recall.as_mut()?, delivery)))
+    }
+
+    /// Stops waiting for a peer that disconnected, and fails the live reads from it.
+    pub fn stop_waiting_for(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
+        for (pending, _) in self.deliveries_to(relationship) {
+            pending.sequence = None;
+            if pending.hindrance == DeliveryObstacle::Unanswered {
+                pending.hindrance = DeliveryObstacle::Offline;
+            }
+        }
+        self.send_replies_where(tx, PendingReply::is_ready);
+
+        let lost: Vec<[u8; 16]> = self
+            .reads
+            .iter()
+            .filter(|(_, read)| read.relationship == relationship)
+            .map(|(nonce, _)| *nonce)
+            .collect();
+        for nonce in lost {
+            if let Some(read) = self.reads.remove(&nonce)
+                && let Some(get) = self.gets.get(&read.get)
+            {
+                let refusal = Refusal::NoLiveAnswer {
+                    peer: get.peer.clone(),
+                };
+                self.fail_get(tx, &read, refusal);
+            }
+        }
+    }
+
+    fn send_replies_where(&mut self, tx: &mut Tx<'_>, is_due: impl Fn(&PendingReply) -> bool) {
+        for reply in self.replies.extract_if(.., |reply| is_due(reply)) {
+            reply.send(tx);
+        }
+    }
+
+    /// Registers a command that reads several values, some of them live. Returns its id.
+    pub(crate) fn start_get(
+        &mut self,
+        tx: &Tx<'_>,
+        ticket: Ticket,
+        views: Vec<Option<FieldView>>,
+        copies: CopiesRead,
+        peer: &str,
+    ) -> u64 {
+        let id = self.next_get;
+        self.next_get += 1;
+
+        let get = PendingGet {
+            ticket,
+            views,
+            copies,
+            peer: peer.to_owned(),
+            deadline: tx.now.running + LIVE_READ_TIMEOUT,
+        };
+        self.gets.insert(id, get);
+        id
+    }
+
+    /// Registers a live read that a command waits for.
+    pub(crate) fn start_live_read(&mut self, nonce: [u8; 16], read: LiveRead) {
+        self.reads.insert(nonce, read);
+    }
+
+    /// The read that an answer of this peer belongs to.
+    #[must_use]
+    pub(crate) fn find_live_read(
+        &self,
+        peer: RelationshipId,
+        nonce: &[u8; 16],
+    ) -> Option<LiveRead> {
+        self.reads
+            .get(nonce)
+            .filter(|read| read.relationship == peer)
+            .cloned()
+    }
+
+    /// Fills in the value of a live read. If that completes its command, it replies, and returns
+    /// the peer and the stored copies in the reply, which count as used only now.
+    pub fn complete_live_read(
+        &mut self,
+        tx: &mut Tx<'_>,
+        nonce: &[u8; 16],
+        view: FieldView,
+    ) -> Option<(RelationshipId, CopiesRead)> {
+        let read = self.reads.remove(nonce)?;
+        let get = self.gets.get_mut(&read.get)?;
+        get.views[read.index] = Some(view);
+        if !get.views.iter().all(Option::is_some) {
+            return None;
+        }
+
+        let get = self.gets.remove(&read.get)?;
+        let views = get.views.into_iter().flatten().collect();
+        tx.reply(get.ticket, Ok(command::Get::box_output(views)));
+        Some((read.relationship, get.copies))
+    }
+
+    /// Fails the command whose live read was answered without a value.
+    pub fn fail_live_read(&mut self, tx: &mut Tx<'_>, nonce: &[u8; 16], refusal: Refusal) {
+        if let Some(read) = self.reads.remove(nonce) {
+            self.fail_get(tx, &read, refusal);
+        }
+    }
+
+    /// Refuses the command that a live read belongs to, and forgets its other reads.
+    fn fail_get(&mut self, tx: &mut Tx<'_>, read: &LiveRead, refusal: Refusal) {
+        if let Some(get) = self.gets.remove(&read.get) {
+            tx.reply(get.ticket, Err(refusal));
+        }
+        self.reads.retain(|_, other| other.get != read.get);
+    }
+
+    /// Answers the commands whose deadline has passed.
+    pub fn expire(&mut self, tx: &mut Tx<'_>) {
+        let running = tx.now.running;
+        self.send_replies_where(tx, |reply| reply.deadline <= running);
+        let timed_out: Vec<u64> = self
+            .gets
+            .iter()
+            .filter(|(_, get)| get.deadline <= running)
+            .map(|(id, _)| *id)
+            .collect();
+        for id in timed_out {
+            if let Some(get) = self.gets.remove(&id) {
+                tx.reply(get.ticket, Err(Refusal::NoLiveAnswer { peer: get.peer }));
+            }
+            self.reads.retain(|_, read| read.get != id);
+        }
+    }
+
+    /// When the next answer is due.
+    #[must_use]
+    pub fn next_at(&self) -> Option<Duration> {
+        let replies = self.replies.iter().map(|reply| reply.deadline);
+        let gets = self.gets.values().map(|get| get.deadline);
+        replies.chain(gets).min()
+    }
+}
+
+impl PendingDelivery {
+    /// Whether no acknowledgement, post or receipt can still arrive in time.
+    fn is_settled(&self) -> bool {
+        let is_recall_settled = self
+            .recall
+            .is_none_or(|recall| recall.post_stage.is_final() && !recall.awaits_receipt);
+        self.sequence.is_none() && self.post_stage.is_final() && is_recall_settled
+    }
+
+    /// What a reply says of this delivery, which has reached `state`.
+    fn into_status(self, state: Delivery) -> DeliveryStatus {
+        let post_stage = match self.recall {
+            Some(recall) => recall.post_stage,
+            None => self.post_stage,
+        };
+        let is_market_at_fault =
+            post_stage == PostStage::Refused && self.hindrance == DeliveryObstacle::Offline;
+        let because = match state {
+            Delivery::Queued if is_market_at_fault => Some(DeliveryObstacle::Market),
+            Delivery::Queued | Delivery::Kept => Some(self.hindrance),
+            Delivery::Delivered | Delivery::Confirmed => None,
+        };
+        DeliveryStatus {
+            peer: self.petname,
+            state,
+            obstacle: because,
+        }
+    }
+}
+
+impl PendingReply {
+    /// Whether waiting longer would not change the reply.
+    fn is_ready(&self) -> bool {
+        self.deliveries
+            .iter()
+            .all(|(pending, delivery)| *delivery == Delivery::Delivered || pending.is_settled())
+    }
+
+    fn send(self, tx: &mut Tx<'_>) {
+        let statuses = self
+            .deliveries
+            .into_iter()
+            .map(|(pending, state)| pending.into_status(state))
+            .collect();
+        tx.push_effect(Effect::Reply {
+            ticket: self.ticket,
+            outcome: Ok((self.output, statuses)),
+        });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{engine::fixtures::Ours, peer::relationship::Side, step::command::PeerState};
+
+    #[test]
+    fn what_one_peer_has_is_not_said_to_be_delivered_to_another() {
+        let [one, other] = [1, 2].map(|byte| RelationshipId::from_bytes([byte; 16]));
+        let telling = |relationship, sequence| PendingDelivery {
+            relationship,
+            petname: String::new(),
+            sequence: Some(sequence),
+            hindrance: DeliveryObstacle::Unanswered,
+            post_stage: PostStage::Skipped,
+            recall: None,
+        };
+        let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
+        let mut waits = PendingReplies::default();
+
+        ours.sees(|tx| {
+            let answer = command::Remove::box_output(1);
+            waits.reply_when_delivered(
+                tx,
+                Ticket(1),
+                answer,
+                vec![telling(one, 5), telling(other, 3)],
+            );
+            waits.on_acknowledged(tx, one, 5);
+        });
+
+        let told = waits
+            .replies
+            .iter()
+            .flat_map(|wait| &wait.deliveries)
+            .map(|(_, delivery)| *delivery);
+        assert_eq!(
+            told.collect::<Vec<_>>(),
+            [Delivery::Delivered, Delivery::Queued]
+        );
+    }
+}

@@ -1,0 +1,181 @@
+//! What a company holds of one person's shopping: their quote requests, its quotes, what they
+//! follow and chose, and the messages between the two.
+//!
+//! None of it is a record, so an answer to their request about their data collects it here.
+
+use super::{
+    Following, PeerWish,
+    own::{OfferIndex, OwnOffer},
+};
+use crate::{
+    exchanges::threads,
+    model::{
+        market::OfferId,
+        path::FieldName,
+        time::Timestamp,
+        value::{Scalar, Value},
+    },
+    peer::{case::Case, relationship::Relationship},
+    step::{
+        job::Job,
+        store::StoreResult,
+        table::Key,
+        tx::{StepResult, Tx},
+    },
+};
+
+/// One item of personal data that is not a record.
+#[derive(Debug)]
+pub(crate) enum PersonalItem {
+    Wish(Box<PeerWish>),
+    Following(Following),
+    Quote(Box<CustomerQuote>),
+    Choice {
+        row: Key,
+        offer: OfferId,
+        at: Timestamp,
+    },
+    Message(threads::StoredMessage),
+}
+
+/// A quote that we made to the customer.
+#[derive(Debug)]
+pub(crate) struct CustomerQuote(OwnOffer);
+
+impl PersonalItem {
+    /// Loads all that we hold of this person.
+    pub(crate) fn load_all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Self>> {
+        let mut items = Vec::new();
+        for wish in PeerWish::load_open_with(tx, peer.id)? {
+            if !wish.is_ours() {
+                items.push(Self::Wish(wish.into()));
+            }
+        }
+        for following in Following::load_open_with(tx, peer.id)? {
+            if !following.is_ours() && !following.categories.is_empty() {
+                items.push(Self::Following(following));
+            }
+        }
+        for own in OwnOffer::quotes_made_to(tx, peer.id)? {
+            items.push(Self::Quote(CustomerQuote(own).into()));
+        }
+
+        for row in tx.scan_keys(&OfferIndex::Choosers.key())? {
+            if row.last_id() == *peer.id.as_bytes()
+                && let Some(at) = tx.get(&row)?
+            {
+                items.push(Self::Choice {
+                    offer: row.id_at(1).into(),
+                    row,
+                    at,
+                });
+            }
+        }
+
+        items.extend(
+            threads::StoredMessage::load_all(tx, peer)?
+                .into_iter()
+                .map(Self::Message),
+        );
+        Ok(items)
+    }
+
+    /// Its kind and id as a record of an answer.
+    pub(crate) fn kind_and_id(&self) -> (&'static str, String) {
+        match self {
+            Self::Wish(wish) => ("quote_request", wish.shown_id.long()),
+            Self::Quote(quote) => ("quote", quote.0.id.long()),
+            Self::Following(_) => ("followed_offers", "all".to_owned()),
+            Self::Choice { offer, .. } => ("chosen_offer", offer.long()),
+            Self::Message(stored) => (threads::KIND, stored.id.clone()),
+        }
+    }
+
+    /// Its fields as a record of an answer.
+    pub(crate) fn fields(&self) -> Vec<(FieldName, Value)> {
+        let fields = match self {
+            Self::Message(stored) => stored.fields(),
+            Self::Quote(quote) => {
+                let CustomerQuote(OwnOffer { offer, .. }) = quote.as_ref();
+                vec![
+                    ("name", Value::text(&offer.name)),
+                    ("category", Value::text(offer.category.as_str())),
+                    ("made_at", Value::from(offer.issued)),
+                    ("open_until", Value::from(offer.until)),
+                ]
+            }
+            Self::Wish(wish) => {
+                let answers = wish
+                    .need
+                    .tells
+                    .iter()
+                    .map(|(answer, value)| format!("{}: {value}", answer.path()));
+                vec![
+                    ("category", Value::text(wish.need.category.as_str())),
+                    ("area", Value::text(wish.need.area.to_string())),
+                    ("description", Value::text(&wish.need.says)),
+                    ("answers", text_list(answers)),
+                    ("received_at", Value::from(wish.at)),
+                    ("open_until", Value::from(wish.need.until())),
+                ]
+            }
+            Self::Following(row) => {
+                let categories = row
+                    .categories
+                    .iter()
+                    .map(|category| category.as_str().to_owned());
+                vec![("categories", text_list(categories))]
+            }
+            Self::Choice { offer, at, .. } => {
+                vec![
+                    ("offer", Value::text(offer.long())),
+                    ("chosen_at", Value::from(*at)),
+                ]
+            }
+        };
+
+        fields
+            .into_iter()
+            .map(|(name, value)| (FieldName::from_literal(name), value))
+            .collect()
+    }
+
+    /// Deletes it from the store.
+    pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        match self {
+            Self::Message(stored) => stored.erase(tx),
+            Self::Wish(wish) => wish.remove(tx),
+            Self::Quote(quote) => quote.0.erase(tx),
+            Self::Following(row) => row.remove(tx),
+            Self::Choice { row, .. } => {
+                tx.delete(&row);
+                Job::schedule_reseal(tx, row.bucket())
+            }
+        }
+    }
+}
+
+fn text_list(texts: impl Iterator<Item = String>) -> Value {
+    Value::List(texts.map(Scalar::Text).collect())
+}
+
+/// Ends our quote requests and our following at a company that reports having erased them.
+/// `is_erased` says whether it erased a kind.
+pub(crate) fn end_erased(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    is_erased: impl Fn(&str) -> bool,
+) -> StepResult<()> {
+    let wishes = PeerWish::load_open_with(tx, peer.id)?;
+    if is_erased("quote_request") {
+        for wish in wishes {
+            wish.end(tx, peer)?;
+        }
+    }
+
+    if is_erased("followed_offers") && peer.may_notify() {
+        Following::set_categories(tx, peer, Vec::new())
+    } else {
+        Ok(())
+    }
+}

@@ -1,0 +1,547 @@
+//! The offers that stand side by side for a wish: typed in, quoted at a market, or sent by a
+//! connected company.
+
+use allod_crypto::sha256;
+use serde::{Deserialize, Serialize};
+
+use super::row::{HeldOffer, OfferSource, WishRow};
+use crate::{
+    exchanges::offers::{Following, Offered, PeerWish},
+    model::{
+        address::parse_domain,
+        codec::Coded,
+        id::RelationshipId,
+        limits::LABEL_MAX_BYTES,
+        market::{MarketUrl, OfferId, WishId, truncate_hash},
+        purpose::Purpose,
+        refusal::Refusal,
+    },
+    peer::{
+        case::Case,
+        domain::{self, DomainClaim, Standing},
+        relationship::Relationship,
+    },
+    sharing::{
+        clauses::{
+            are_same,
+            sets::{self, BUILT_IN, ClauseSet},
+        },
+        terms::Proposal,
+    },
+    step::{
+        command::{NodeKind, PeerState},
+        store::StoreResult,
+        table::{Key, Table},
+        task::Task,
+        tx::{Note, StepError, StepResult, Tx},
+    },
+    wire::{extras::WithinLimits, offer::Offer, post::SignedOffer},
+};
+
+/// The most offers that can be typed in for one wish.
+const TYPED_MAX: usize = 100;
+const BLOCKED_MAX: usize = 1_000;
+
+/// An offer before its price and criteria are judged.
+#[derive(Clone, Debug)]
+pub struct OfferView {
+    /// It changes with the offer's content, so it always names what the user saw.
+    pub id: OfferId,
+    /// What is offered.
+    pub offer: Offer,
+    /// Who offers it.
+    pub origin: Origin,
+    /// Whether it answers the user's wish. If not, it is a standing offer or was typed in.
+    pub is_quote: bool,
+    /// Whether its seller says that it signs the user's terms, or has signed them. False if it was
+    /// typed in.
+    pub takes_terms: bool,
+}
+
+/// Who makes an offer.
+#[derive(Clone, Debug)]
+pub enum Origin {
+    /// The user typed it in.
+    Typed {
+        /// The seller's name, as the user typed it.
+        from: String,
+        /// Whether it is what the user has now.
+        is_current: bool,
+    },
+    /// A connected company.
+    Peer {
+        /// Its petname.
+        peer: String,
+        /// What is known of its domain, if it claims one.
+        domain: Option<Standing>,
+    },
+    /// A stranger.
+    Market {
+        /// Its domain and key, which only a market has checked.
+        seller: DomainClaim,
+        /// The markets to which a choice goes.
+        markets: Vec<MarketUrl>,
+    },
+}
+
+impl OfferView {
+    /// The view of a board's offer. `terms` are those of [`TermsFor`] its purpose, unless the user
+    /// has removed them.
+    #[must_use]
+    pub fn from_board(signed: &SignedOffer, terms: Option<&ClauseSet>) -> Self {
+        let seller = DomainClaim {
+            domain: signed.seller.domain.clone(),
+            key: signed.seller.key,
+        };
+        let markets = signed
+            .inbox
+            .boxes
+            .iter()
+            .map(|address| address.market.clone())
+            .collect();
+        let offer = signed.offer.clone();
+        let origin = Origin::Market { seller, markets };
+        let takes_terms = terms.is_some_and(|terms| lists_terms(&offer, terms));
+
+        Self {
+            id: signed.id(),
+            takes_terms,
+            offer,
+            origin,
+            is_quote: false,
+        }
+    }
+}
+
+/// Whether an offer lists these terms. The built-in ones bind every company.
+fn lists_terms(offer: &Offer, terms: &ClauseSet) -> bool {
+    terms.name == BUILT_IN
+        || sets::code_of(&terms.clauses).is_some_and(|code| offer.terms.contains(&code))
+}
+
+/// Converts an offer from a board, or a quote that arrived at the market `quoted_at`.
+pub(super) fn from_signed_offer(signed: SignedOffer, quoted_at: Option<MarketUrl>) -> HeldOffer {
+    let hash = signed.hash();
+    let SignedOffer {
+        offer,
+        inbox,
+        wish,
+        seller,
+    } = signed;
+    let seller = DomainClaim {
+        domain: seller.domain,
+        key: seller.key,
+    };
+
+    HeldOffer {
+        id: truncate_hash(hash).into(),
+        offer,
+        source: OfferSource::Market {
+            seller,
+            inbox,
+            hash,
+            is_quote: wish.is_some(),
+            quoted_at,
+        },
+    }
+}
+
+/// Converts an offer of a connected company. Its id here is a hash of its content, so that it
+/// always names what the user saw.
+pub(super) fn from_peer_offer(relationship: RelationshipId, offered: Offered) -> HeldOffer {
+    let shown = truncate_hash(sha256(&[
+        b"allod/shown-offer/1",
+        relationship.as_bytes(),
+        &offered.encode(),
+    ]))
+    .into();
+    let Offered {
+        id,
+        wish,
+        takes_wish_terms,
+        offer,
+    } = offered;
+
+    HeldOffer {
+        id: shown,
+        offer,
+        source: OfferSource::Peer {
+            relationship,
+            id,
+            is_quote: wish.is_some(),
+            takes_wish_terms,
+        },
+    }
+}
+
+impl HeldOffer {
+    /// The domain that signed it, if it came from a market.
+    pub(super) fn signing_domain(&self) -> Option<&str> {
+        if let OfferSource::Market { seller, .. } = &self.source {
+            Some(&seller.domain)
+        } else {
+            None
+        }
+    }
+
+    /// Whether its seller's domain is on this list. A connected company's claim counts unproven.
+    pub(super) fn is_blocked(&self, tx: &Tx<'_>, list: &[String]) -> StoreResult<bool> {
+        let OfferSource::Peer { relationship, .. } = self.source else {
+            return Ok(self
+                .signing_domain()
+                .is_some_and(|domain| BlockedDomains::covers(list, domain)));
+        };
+        let claimed = Relationship::find(tx, relationship)?.and_then(|peer| peer.their_domain);
+        Ok(claimed.is_some_and(|proof| BlockedDomains::covers(list, &proof.domain)))
+    }
+
+    /// Whether this peer made it, or shows the domain key that signed it.
+    pub(super) fn is_made_by(&self, peer: &Relationship) -> bool {
+        match (&self.source, &peer.their_domain) {
+            (OfferSource::Peer { relationship, .. }, _) => *relationship == peer.id,
+            (OfferSource::Market { seller, .. }, Some(proof)) => {
+                (&proof.domain, proof.key) == (&seller.domain, seller.key)
+                    && peer.their_profile.kind == NodeKind::Company
+            }
+            _ => false,
+        }
+    }
+
+    /// The confirmed relationship with its seller. One that is frozen or closed does not count for
+    /// a market's offer.
+    pub(super) fn find_seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
+        if let OfferSource::Peer { relationship, .. } = self.source {
+            return Relationship::find(tx, relationship);
+        }
+        let is_open =
+            |peer: &Relationship| matches!(peer.state, PeerState::Paired | PeerState::Restored);
+        Ok(Relationship::load_all(tx)?
+            .into_iter()
+            .find(|peer| is_open(peer) && self.is_made_by(peer)))
+    }
+
+    /// Converts it for display. `takes_terms` says whether its seller takes the user's terms.
+    pub(super) fn into_view(self, tx: &Tx<'_>, takes_terms: bool) -> StoreResult<OfferView> {
+        let (origin, is_quote) = match self.source {
+            OfferSource::Typed { from, is_current } => (Origin::Typed { from, is_current }, false),
+            OfferSource::Peer {
+                relationship,
+                is_quote,
+                ..
+            } => {
+                let peer = Relationship::load(tx, relationship)?;
+                let domain = domain::status(tx, &peer)?;
+                (
+                    Origin::Peer {
+                        peer: peer.petname,
+                        domain,
+                    },
+                    is_quote,
+                )
+            }
+            OfferSource::Market {
+                seller,
+                inbox,
+                is_quote,
+                ..
+            } => {
+                let markets = inbox
+                    .boxes
+                    .into_iter()
+                    .map(|address| address.market)
+                    .collect();
+                (Origin::Market { seller, markets }, is_quote)
+            }
+        };
+        Ok(OfferView {
+            id: self.id,
+            offer: self.offer,
+            origin,
+            is_quote,
+            takes_terms,
+        })
+    }
+
+    /// Whether its seller is bound to these terms, or says that it will be.
+    pub(super) fn takes_terms(
+        &self,
+        tx: &Tx<'_>,
+        wish: Option<&WishRow>,
+        terms: &ClauseSet,
+    ) -> StoreResult<bool> {
+        let OfferSource::Peer {
+            relationship,
+            takes_wish_terms,
+            ..
+        } = self.source
+        else {
+            return Ok(self.signing_domain().is_some() && lists_terms(&self.offer, terms));
+        };
+
+        let copies = PeerWish::load_open(tx, wish.map_or(&[][..], |wish| &wish.copies))?;
+        let were_sent = |copy: &PeerWish| {
+            copy.relationship == relationship && are_same(&copy.terms, &terms.clauses)
+        };
+        let is_agreement = |proposal: &Proposal| {
+            proposal.agreement.is_some() && are_same(&proposal.body.text().clauses, &terms.clauses)
+        };
+        Ok(lists_terms(&self.offer, terms)
+            || (takes_wish_terms && copies.iter().any(were_sent))
+            || Proposal::load_all_with(tx, relationship)?
+                .iter()
+                .any(is_agreement))
+    }
+}
+
+/// The named terms, or else the user's default for the purpose.
+pub(super) fn terms_for(
+    tx: &Tx<'_>,
+    named: Option<&str>,
+    purpose: &Purpose,
+) -> StepResult<ClauseSet> {
+    match named {
+        Some(name) => sets::load(tx, name),
+        None => sets::default_for(tx, purpose),
+    }
+}
+
+/// The terms under which the user would lend for a purpose.
+#[derive(Debug)]
+pub struct TermsFor {
+    /// The wish's terms, or those that the user names in their place.
+    pub named: Option<String>,
+    /// The purpose, which selects the default.
+    pub purpose: Purpose,
+}
+
+impl Task for TermsFor {
+    type Output = ClauseSet;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<ClauseSet> {
+        terms_for(tx, self.named.as_deref(), &self.purpose)
+    }
+}
+
+/// All offers for a wish that the engine has, without those of blocked domains and postdated ones.
+pub(super) fn gather_offers(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<HeldOffer>> {
+    let mut received = Following::received_offers(tx, None)?;
+    received.retain(|(_, offered)| wish.is_open(tx.wall()) && wish.is_met_by(&offered.offer));
+    for copy in PeerWish::load_open(tx, &wish.copies)? {
+        for quote in copy.quotes {
+            received.push((copy.relationship, quote));
+        }
+    }
+
+    let mut candidates = wish.load_offers(tx)?;
+    for (peer, offered) in received {
+        if !offered.offer.is_postdated(tx.wall()) {
+            candidates.push(from_peer_offer(peer, offered));
+        }
+    }
+
+    let blocked = load_blocked_domains(tx)?;
+    let mut offers = Vec::new();
+    for held in candidates {
+        if !held.is_blocked(tx, &blocked)? {
+            offers.push(held);
+        }
+    }
+    Ok(offers)
+}
+
+/// The views of some offers. None takes terms that the user has removed.
+pub(super) fn offer_views(
+    tx: &Tx<'_>,
+    wish: Option<&WishRow>,
+    offers: Vec<HeldOffer>,
+) -> StepResult<Vec<OfferView>> {
+    let named_terms = wish.and_then(|wish| wish.terms.as_deref());
+    let mut views = Vec::new();
+    for held in offers {
+        let takes_terms = match terms_for(tx, named_terms, &held.offer.purpose) {
+            Ok(terms) => held.takes_terms(tx, wish, &terms)?,
+            Err(StepError::Refused(_)) => false,
+            Err(error) => return Err(error),
+        };
+        views.push(held.into_view(tx, takes_terms)?);
+    }
+    Ok(views)
+}
+
+/// Lists the offers for the wish whose id begins like this, in no order. Expired quotes are among
+/// them, and the standing offers of boards are not.
+#[derive(Debug)]
+pub struct ListWishOffers(pub String);
+
+impl Task for ListWishOffers {
+    type Output = Vec<OfferView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OfferView>> {
+        let wish = WishRow::find_by_prefix(tx, &self.0)?;
+        offer_views(tx, Some(&wish), gather_offers(tx, &wish)?)
+    }
+}
+
+/// Types an offer in. It gets the wish's category.
+#[derive(Debug)]
+pub struct AddOffer {
+    /// A prefix of the wish's id.
+    pub wish: String,
+    /// The seller's name.
+    pub from: String,
+    /// What is offered.
+    pub offer: Offer,
+    /// Whether it is what the user has now. An earlier one then no longer is.
+    pub is_current: bool,
+}
+
+impl Task for AddOffer {
+    type Output = OfferId;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OfferId> {
+        let Self {
+            wish,
+            from,
+            offer,
+            is_current,
+        } = self;
+        let wish = WishRow::find_open(tx, &wish)?;
+        let offer = Offer {
+            category: wish.category,
+            ..offer
+        };
+        Refusal::check_length("name", &from, LABEL_MAX_BYTES)?;
+        if !offer.is_within_limits() || from.trim().is_empty() {
+            return Err(Refusal::BadOffer {}.into());
+        }
+
+        let mut typed = wish.load_offers(tx)?;
+        typed.retain(|held| held.signing_domain().is_none());
+        if typed.len() >= TYPED_MAX {
+            return Err(Refusal::TooManyTyped {
+                most: TYPED_MAX as u64,
+            }
+            .into());
+        }
+
+        if is_current {
+            for mut held in typed {
+                if let OfferSource::Typed {
+                    is_current: was_current,
+                    ..
+                } = &mut held.source
+                    && *was_current
+                {
+                    *was_current = false;
+                    wish.store_offer(tx, &held);
+                }
+            }
+        }
+
+        let id = OfferId::random(tx.rng);
+        let source = OfferSource::Typed { from, is_current };
+        wish.store_offer(tx, &HeldOffer { id, offer, source });
+        Ok(id)
+    }
+}
+
+/// Removes the typed-in offer whose id begins like this. The output is its wish and its whole id.
+#[derive(Debug)]
+pub struct RemoveOffer(pub String);
+
+impl Task for RemoveOffer {
+    type Output = (WishId, OfferId);
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let id = |key: &Key| OfferId::from_bytes(key.last_id());
+        let mut matches = Vec::new();
+        for key in tx.scan_keys(&Key::table(Table::WishOffers))? {
+            let has_prefix =
+                OfferId::parse_prefix(&self.0).is_some() && id(&key).long().starts_with(&self.0);
+            if has_prefix
+                && tx
+                    .get::<HeldOffer>(&key)?
+                    .is_some_and(|held| held.signing_domain().is_none())
+            {
+                matches.push(key);
+            }
+        }
+
+        match &matches[..] {
+            [] => Err(Refusal::NoSuchOffer { id: self.0 }.into()),
+            [key] => {
+                tx.delete(key);
+                Ok((key.first_id().into(), id(key)))
+            }
+            _ => Err(Refusal::ambiguous(&self.0, matches.iter().map(|key| id(key).long())).into()),
+        }
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+struct BlockedRow(Vec<String>);
+
+impl Coded for BlockedRow {}
+
+pub(super) fn load_blocked_domains(tx: &Tx<'_>) -> StoreResult<Vec<String>> {
+    let BlockedRow(domains) = tx.get(&Key::meta("blocked"))?.unwrap_or_default();
+    Ok(domains)
+}
+
+/// Lists or changes the domains whose offers the user does not want to see. The output is the list
+/// afterwards.
+#[derive(Debug)]
+pub enum BlockedDomains {
+    /// Changes nothing.
+    List,
+    /// Blocks this domain and all under it.
+    Add(String),
+    /// Unblocks this domain.
+    Remove(String),
+}
+
+impl BlockedDomains {
+    /// Whether a domain is on this list, or lies under one that is.
+    #[must_use]
+    pub fn covers(list: &[String], domain: &str) -> bool {
+        list.iter().any(|blocked_domain| {
+            domain
+                .strip_suffix(blocked_domain)
+                .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
+        })
+    }
+}
+
+impl Task for BlockedDomains {
+    type Output = Vec<String>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<String>> {
+        let mut list = load_blocked_domains(tx)?;
+        let (Self::Add(name) | Self::Remove(name)) = &self else {
+            return Ok(list);
+        };
+
+        let domain = parse_domain(name).ok_or_else(|| Refusal::BadDomain { name: name.clone() })?;
+        list.retain(|blocked_domain| *blocked_domain != domain);
+        if matches!(self, Self::Add(_)) {
+            if list.len() >= BLOCKED_MAX {
+                return Err(Refusal::TooManyBlocked {
+                    most: BLOCKED_MAX as u64,
+                }
+                .into());
+            }
+            list.push(domain);
+            list.sort();
+        }
+
+        tx.put(&Key::meta("blocked"), &BlockedRow(list.clone()));
+        // A choice that waits for this seller ends.
+        for wish in WishRow::load_all(tx)?
+            .iter()
+            .filter(|wish| wish.has_waiting_choice())
+        {
+            tx.note(Note::WishDue(wish.id));
+        }
+        Ok(list)
+    }
+}

@@ -1,0 +1,190 @@
+//! Chooses the sessions that a full company ends, and seals their dismissals (`docs/PROTOCOL.md`
+//! §11.1).
+
+use std::{cmp::Reverse, collections::BTreeSet, time::Duration};
+
+use allod_crypto::MessageKind;
+
+use super::{Session, Sessions};
+use crate::{
+    model::{
+        codec::Coded,
+        id::{OutboundId, RelationshipId},
+        limits::{IDLE_SESSIONS_MAX, SESSIONS_MAX},
+    },
+    step::{effect::SessionRef, store::StoreResult, tx::Tx},
+    wire::{dismissal::Dismissal, session::SessionRequest},
+};
+
+/// A session without a message for this long is idle. A peer with an older program must be
+/// disconnected well within the ten seconds below which it counts a connection as brief.
+const IDLE_AFTER: Duration = Duration::from_secs(2);
+
+/// What kind of peer a session has. A full company ends sessions in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum GuestKind {
+    /// It returns at the time that its dismissal names.
+    Visitor,
+    /// The same, but a value is read live, which needs a connection.
+    ReadLive,
+    /// Its program does not read dismissals. It dials again at once, unless its connection was
+    /// brief.
+    Legacy,
+    /// It is pairing, and is never dismissed.
+    Pairing,
+}
+
+/// What a session remembers for the choice of whom to dismiss.
+#[derive(Debug, Default)]
+pub(super) struct DismissalState {
+    /// Our pending request is a dismissal.
+    pub(super) is_sent: bool,
+    /// The kind of its peer as of our message at this time. Whatever changes it causes another
+    /// message.
+    guest: Option<(Duration, GuestKind)>,
+}
+
+/// A session that a full company may end.
+struct Candidate {
+    id: SessionRef,
+    peer: RelationshipId,
+    guest: GuestKind,
+    /// For a peer that reads no dismissals, when its session began. The newest sorts first.
+    newest_first: Option<Reverse<Duration>>,
+    renewed_at: Duration,
+    is_idle: bool,
+}
+
+impl Session {
+    fn is_staying(&self) -> bool {
+        self.is_authenticated && !self.dismissal.is_sent
+    }
+}
+
+impl Sessions {
+    /// How many more sessions have to end: those beyond [`IDLE_SESSIONS_MAX`], or one for each of
+    /// the protected `links` beyond [`SESSIONS_MAX`]. People who compare the words of a pairing
+    /// have a link and no session.
+    #[must_use]
+    pub(crate) fn surplus(&self, links: usize) -> usize {
+        if self.live.len() <= IDLE_SESSIONS_MAX && links <= SESSIONS_MAX {
+            return 0;
+        }
+
+        let staying = self
+            .live
+            .values()
+            .filter(|session| session.is_staying())
+            .count();
+        let ending = self
+            .live
+            .values()
+            .filter(|session| session.dismissal.is_sent)
+            .count();
+
+        let surplus_sessions = staying.saturating_sub(IDLE_SESSIONS_MAX);
+        let surplus_links = links.saturating_sub(SESSIONS_MAX + ending);
+        surplus_sessions.max(surplus_links)
+    }
+
+    /// Leaves each peer two authenticated sessions, as nodes have that dialled each other. A full
+    /// company does this before it dismisses anybody.
+    pub(crate) fn drop_spares(&mut self) {
+        let mut peers_with_spare = BTreeSet::new();
+        let mut excess = Vec::new();
+        for (id, session) in &self.live {
+            if session.is_authenticated && self.is_spare(*id) {
+                let is_first_spare = peers_with_spare.insert(session.relationship);
+                if !is_first_spare {
+                    excess.push(*id);
+                }
+            }
+        }
+
+        for id in excess {
+            self.remove(id);
+        }
+    }
+
+    /// The surplus sessions that can end now. The others have to become idle first.
+    ///
+    /// Of visitors, the longest idle go. Of older peers the newest go, since each other one would
+    /// be back at once.
+    pub(crate) fn choose_sessions_to_end(
+        &mut self,
+        surplus: usize,
+        running: Duration,
+        classify: impl Fn(RelationshipId) -> StoreResult<GuestKind>,
+    ) -> StoreResult<Vec<(SessionRef, RelationshipId, GuestKind)>> {
+        let mut candidates = Vec::new();
+        for (&peer, &id) in &self.newest {
+            let Some(session) = self.live.get_mut(&id) else {
+                continue;
+            };
+            if !session.is_staying() || session.is_resuming {
+                continue;
+            }
+
+            let guest = match session.dismissal.guest {
+                Some((at, cached)) if at == session.renewed_at => cached,
+                _ => classify(peer)?,
+            };
+            session.dismissal.guest = Some((session.renewed_at, guest));
+
+            let is_idle = !session.has_request_in_flight
+                && !session.needs_request
+                && running >= session.renewed_at + IDLE_AFTER;
+            candidates.push(Candidate {
+                id,
+                peer,
+                guest,
+                newest_first: (guest == GuestKind::Legacy).then_some(Reverse(session.since)),
+                renewed_at: session.renewed_at,
+                is_idle,
+            });
+        }
+
+        candidates.sort_by_key(|session| (session.guest, session.newest_first, session.renewed_at));
+        Ok(candidates
+            .into_iter()
+            .take(surplus)
+            .filter(|session| session.is_idle && session.guest != GuestKind::Pairing)
+            .map(|session| (session.id, session.peer, session.guest))
+            .collect())
+    }
+
+    /// Seals a dismissal as the session's next request.
+    pub(crate) fn seal_dismissal(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: SessionRef,
+        dismissal: Dismissal,
+        outbound_id: OutboundId,
+    ) -> Option<Vec<u8>> {
+        let session = self.live.get_mut(&id)?;
+        let counter = session.counter;
+        session.counter += 1;
+        session.has_request_in_flight = true;
+        session.dismissal.is_sent = true;
+        self.requests.insert(outbound_id, (id, counter));
+
+        let plain = dismissal.to_bytes();
+        let sealed = session
+            .keys
+            .seal_message(counter, MessageKind::Request, &plain, tx.rng);
+        let request = SessionRequest::Sealed {
+            session: id.id,
+            counter,
+            sealed,
+        };
+        Some(request.encode())
+    }
+
+    /// Called after an answer. Returns the peer if that answered a dismissal, and neither side has
+    /// more to send.
+    pub(crate) fn take_dismissed(&mut self, id: SessionRef) -> Option<RelationshipId> {
+        let session = self.live.get_mut(&id)?;
+        let was_dismissed = std::mem::take(&mut session.dismissal.is_sent);
+        (was_dismissed && !session.needs_request).then_some(session.relationship)
+    }
+}

@@ -1,0 +1,222 @@
+//! Keeps a company's feed up to date with all that is not a grant: relationships, requests and
+//! leases.
+//!
+//! It examines what a step wrote, so that the code that writes these rows need not maintain the
+//! feed.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    exchanges::rights::Request,
+    model::{id::RelationshipId, time::Timestamp},
+    peer::{
+        case::{Case, CaseTable},
+        log,
+        relationship::{Freeze, Relationship},
+        subject,
+    },
+    sharing::{
+        ask::Ask,
+        feed::{self, ActivityKind, FeedEntry, FeedHead},
+        grant::Grant,
+        systems::System,
+        terms::Proposal,
+    },
+    step::{
+        command::{AskDirection, Direction, PeerState},
+        store::StoreResult,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// Prepares the feed at the start of a company's node. A home from before the feed gets one with
+/// all its customers.
+pub(crate) fn prepare(tx: &mut Tx<'_>) -> StoreResult<()> {
+    match FeedHead::find(tx)? {
+        None => {
+            FeedHead::default().begin_new_era(tx);
+            for peer in Relationship::load_all(tx)? {
+                if peer.state != PeerState::Pending {
+                    feed::move_to_end(tx, peer.id)?;
+                    update_renewal_time(tx, &peer)?;
+                }
+            }
+        }
+        // This home may be an older copy. If it issued the same positions again, a system would
+        // confirm purges that it never saw. So positions begin from the clock, which no node
+        // outruns at a million changes a second.
+        Some(mut head) if !System::load_all(tx)?.is_empty() => {
+            let clock_micros = tx
+                .wall()
+                .as_millis()
+                .saturating_mul(1_000)
+                .min(u64::MAX / 2);
+            head.last.position = head.last.position.max(clock_micros);
+            head.save(tx);
+        }
+        Some(_) => {}
+    }
+    Ok(())
+}
+
+/// Makes every reader and system begin again, because the home was restored from a backup.
+pub(crate) fn restart_after_restore(tx: &mut Tx<'_>) -> StoreResult<()> {
+    if let Some(head) = FeedHead::find(tx)? {
+        head.begin_new_era(tx);
+    }
+    for system in System::load_all(tx)? {
+        system.reset_progress(tx);
+    }
+    Ok(())
+}
+
+/// Ends a step: moves the customers whom it changed to the end of the feed.
+pub(crate) fn apply_writes(tx: &mut Tx<'_>) -> StoreResult<()> {
+    let (rows_written, _) = tx.write_totals();
+    if rows_written == 0 || !subject::is_company(tx)? {
+        return Ok(());
+    }
+
+    let mut changed = BTreeSet::new();
+    let mut may_be_renewed = BTreeSet::new();
+    let written: Vec<_> = tx.written_keys().collect();
+    for (key, is_put) in written {
+        let person = key.relationship_id();
+        match Table::from_key(key.as_bytes()) {
+            Some(Table::Relationships) if tx.is_changed(&key)? => {
+                apply_relationship_change(tx, &key, person)?
+            }
+            Some(Table::ChosenNames)
+                if key == Key::chosen_names(person) && tx.is_changed(&key)? =>
+            {
+                changed.insert(person);
+            }
+            Some(Table::Incarnations | Table::Overdue) if is_put && tx.is_changed(&key)? => {
+                changed.insert(person);
+            }
+            Some(Table::Cases) if is_open_request(&key) && tx.is_changed(&key)? => {
+                changed.insert(RelationshipId::from_bytes(key.id_at(2)));
+            }
+            Some(Table::Asks) if tx.is_changed(&key)? => {
+                let ask = tx.get::<Ask>(&key)?.or(tx.get_committed(&key)?);
+                if ask.is_some_and(|ask| ask.direction == AskDirection::In) {
+                    changed.insert(person);
+                }
+            }
+            Some(Table::TheirLogs | Table::FeedPositions) if tx.is_changed(&key)? => {
+                may_be_renewed.insert(person);
+            }
+            _ => {}
+        }
+    }
+
+    for person in changed.union(&may_be_renewed) {
+        let listed = tx.get::<FeedEntry>(&Key::feed_position_of(*person))?;
+        let (Some(listed), Some(peer)) = (listed, Relationship::find(tx, *person)?) else {
+            continue;
+        };
+
+        let is_renewed = match (listed.renewed_from, log::load_peer(tx, &peer)?.head) {
+            (Some(from), Some(head)) => from <= head.at,
+            _ => false,
+        };
+        if changed.contains(person) || is_renewed {
+            feed::mark_changed(tx, *person)?;
+        }
+        if tx.is_changed(&Key::feed_position_of(*person))? {
+            update_renewal_time(tx, &peer)?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether this is the key of an open rights request or proposal.
+fn is_open_request(key: &Key) -> bool {
+    let is_under = |prefix: Key| key.as_bytes().starts_with(prefix.as_bytes());
+    is_under(Request::key_prefix(CaseTable::Open))
+        || is_under(Proposal::key_prefix(CaseTable::Open))
+}
+
+/// What the feed shows of a relationship.
+#[derive(PartialEq)]
+struct ShownState {
+    state: PeerState,
+    frozen: Option<Freeze>,
+    paused_until: Option<Timestamp>,
+    doubt_count: usize,
+    petname: String,
+}
+
+impl ShownState {
+    /// `None` unless the relationship exists and is confirmed.
+    fn from_row(row: Option<Relationship>, now: Timestamp) -> Option<Self> {
+        let row = row.filter(|row| row.state != PeerState::Pending)?;
+        Some(Self {
+            state: row.state,
+            frozen: row.frozen,
+            paused_until: row.doubts.paused_until,
+            doubt_count: row.doubts.views(now).count(),
+            petname: row.petname,
+        })
+    }
+}
+
+/// Reports that a customer joined, left or changed, if the step changed what the feed shows of the
+/// relationship.
+fn apply_relationship_change(
+    tx: &mut Tx<'_>,
+    key: &Key,
+    person: RelationshipId,
+) -> StoreResult<()> {
+    let old = ShownState::from_row(tx.get_committed(key)?, tx.wall());
+    let new = ShownState::from_row(tx.get(key)?, tx.wall());
+    if old == new {
+        return Ok(());
+    }
+
+    match (old, new) {
+        (None, _) => feed::record_activity(tx, person, ActivityKind::Joined, Vec::new())?,
+        (Some(old), Some(new))
+            if old.state != PeerState::Closed && new.state == PeerState::Closed =>
+        {
+            feed::record_activity(tx, person, ActivityKind::Left, Vec::new())?;
+        }
+        _ => feed::mark_changed(tx, person)?,
+    }
+
+    if let Some(peer) = Relationship::find(tx, person)? {
+        update_renewal_time(tx, &peer)?;
+    }
+    Ok(())
+}
+
+/// Notes from when a new head moves a customer: after a third of the shortest lease. A lender
+/// renews after half of it, so each such renewal reaches the systems before their copy runs out.
+fn update_renewal_time(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let Some(listed) = tx.get::<FeedEntry>(&Key::feed_position_of(peer.id))? else {
+        return Ok(());
+    };
+
+    let grants = Grant::load_open_with(tx, peer.id)?;
+    let shortest = grants
+        .iter()
+        .filter(|grant| grant.direction == Direction::Held)
+        .filter_map(Grant::lease)
+        .min();
+    let head = log::load_peer(tx, peer)?.head;
+    let renewed_from = match (shortest, head) {
+        (Some(lease), Some(head)) => Some(head.at.after(lease / 3)),
+        (Some(_), None) => Some(Timestamp::from_millis(0)),
+        (None, _) => None,
+    };
+
+    if renewed_from != listed.renewed_from {
+        let updated = FeedEntry {
+            renewed_from,
+            ..listed
+        };
+        tx.put(&Key::feed_position_of(peer.id), &updated);
+    }
+    Ok(())
+}

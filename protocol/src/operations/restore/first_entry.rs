@@ -1,0 +1,139 @@
+//! Writes and reads the extras of `Resumed`, the first entry of a log after a restore
+//! (`docs/PROTOCOL.md` §7.2).
+//!
+//! It is the only entry that is accepted from a paused peer. So it carries all that may end the
+//! pause, and the mailboxes at which the peer is reached meanwhile.
+
+use allod_crypto::SigningIdentity;
+
+use crate::{
+    dispatch::capability_entries,
+    peer::{incarnation::Incarnation, log, relationship::Relationship},
+    sharing::sweeps,
+    step::{
+        store::StoreResult,
+        tx::{Misbehaviour, StepResult, Tx},
+    },
+    wire::{
+        body::{Acknowledged, Resumed, WireBody},
+        extras::{Extras, LiveProof, RestoreProof},
+        header::WireEntry,
+        kind::EntryKind,
+        session::LogOffer,
+    },
+};
+
+/// Begins the log of a restored home. A company signs it with the key of this restore.
+pub(super) fn write_restored(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    statement: &Resumed,
+    signer: Option<&SigningIdentity>,
+) -> StepResult<()> {
+    let own_log = log::load_own(tx, peer)?.log;
+    let offer = Incarnation::load(tx, peer)?.and_then(|row| row.offer(own_log));
+    let proof = match (signer, offer) {
+        (Some(signer), Some(offer)) => Some(RestoreProof::new(
+            signer,
+            &peer.tag,
+            peer.side.role(),
+            &offer,
+        )),
+        _ => None,
+    };
+    write_statement(tx, peer, statement, Extras::from_option(proof.as_ref()))
+}
+
+/// Begins the log that answers a peer's restore. Its signature shows that we are not restored
+/// ourselves.
+pub(super) fn write_answer(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    statement: &Resumed,
+) -> StepResult<()> {
+    let logs = [log::load_own(tx, peer)?.log, log::load_peer(tx, peer)?.log];
+    let proof = peer
+        .live_identity()
+        .map(|live| LiveProof::new(&live, &peer.tag, peer.side.role(), logs));
+    write_statement(tx, peer, statement, Extras::from_option(proof.as_ref()))
+}
+
+/// Appends the statement as our log's first entry, with these extras and the sweeps that we have
+/// already applied.
+fn write_statement(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    statement: &Resumed,
+    extras: Extras,
+) -> StepResult<()> {
+    let extras = extras.with_optional(sweeps::spent_extra(tx, peer.id)?);
+    capability_entries::begin_log_with(tx, peer, statement, extras)
+}
+
+/// What the first entry of an offered log shows, before the offer is accepted.
+pub(crate) struct FirstEntry {
+    /// How far its writer has our log.
+    pub(super) acknowledged: Acknowledged,
+    /// The key of a restore that has signed this offer.
+    pub(super) restore_key: Option<[u8; 32]>,
+    /// Whether it was signed for our present log by the home whose live key we know.
+    pub(super) is_from_live_home: bool,
+}
+
+impl FirstEntry {
+    /// Opens the first entry of an offered log, and verifies the proofs in it.
+    pub(crate) fn open(
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        offer: &LogOffer,
+        first: &WireEntry,
+    ) -> StepResult<Self> {
+        let body = log::open_first_entry(peer, offer, first)?;
+        let extras = resumed_extras(&body).ok_or(Misbehaviour::Malformed)?;
+        let role = peer.side.role().other();
+        let logs = [offer.log, log::load_own(tx, peer)?.log];
+
+        let restore_proof = extras
+            .get::<RestoreProof>()
+            .filter(|proof| proof.is_signed_for(&peer.tag, role, offer));
+        let is_from_live_home = match (extras.get::<LiveProof>(), peer.their_live_key()) {
+            (Some(proof), Some(key)) => proof.is_signed_for(&key, &peer.tag, role, logs),
+            _ => false,
+        };
+        Ok(Self {
+            acknowledged: body.acknowledged,
+            restore_key: restore_proof.map(|proof| proof.key),
+            is_from_live_home,
+        })
+    }
+}
+
+/// Adopts the live key that the peer's present log begins with, once we believe its writer.
+pub(super) fn adopt_live_key(tx: &Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
+    if let Some(extras) = load_first_extras(tx, peer)? {
+        peer.their_live = extras.get();
+    }
+    Ok(())
+}
+
+/// Whether the peer's present log begins with another live key than that of the last home that we
+/// believed.
+pub(crate) fn names_another_live_key(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    let extras = load_first_extras(tx, peer)?;
+    Ok(extras.is_some_and(|extras| extras.get() != peer.their_live))
+}
+
+/// The extras of the `Resumed` entry that the peer's present log begins with, if it does.
+fn load_first_extras(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Extras>> {
+    let first = log::load_body(tx, peer, log::load_peer(tx, peer)?.log, 1)?;
+    Ok(first.as_ref().and_then(resumed_extras))
+}
+
+fn resumed_extras(body: &WireBody) -> Option<Extras> {
+    if body.kind != Resumed::KIND {
+        return None;
+    }
+    Resumed::decode_body(&body.bytes)
+        .ok()
+        .map(|(_, extras)| extras)
+}

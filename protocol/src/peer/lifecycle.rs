@@ -1,0 +1,151 @@
+//! Creates and erases a relationship, together with its logs and other rows.
+
+use crate::{
+    model::time::Timestamp,
+    peer::{
+        arrival::Arrival,
+        boxes::{self, RelationshipBoxes},
+        chosen_labels::ChosenLabels,
+        relationship::{NewRelationship, PeerRef, Relationship},
+        subject,
+    },
+    step::{
+        command::PeerState,
+        deadline::{Deadline, PAIRING},
+        effect::BoxAudience,
+        secret::StoredKey,
+        shared,
+        store::StoreResult,
+        table::Key,
+        tx::Tx,
+    },
+};
+
+impl Relationship {
+    /// Makes the rows of a pending relationship.
+    pub fn create(
+        tx: &mut Tx<'_>,
+        new: NewRelationship,
+        pending_until: Timestamp,
+    ) -> StoreResult<Self> {
+        let mut relationship = Self::new_pending(tx, &new, pending_until);
+        relationship.id = shared::with_shard_byte(tx, relationship.id)?;
+        relationship.save(tx);
+        Deadline::new(relationship.id, PAIRING).schedule(tx, pending_until, relationship.id);
+
+        relationship.save_hint_key(tx);
+        tx.put(
+            &Key::petname(tx.petname_tag(&relationship.petname)),
+            &PeerRef(relationship.id),
+        );
+        tx.put(&Key::route(new.my_route), &PeerRef(relationship.id));
+
+        let role = new.side.role();
+        let own_chain = StoredKey::from_bytes(&new.keys.chain_of(role).to_bytes());
+        let peer_chain = StoredKey::from_bytes(&new.keys.chain_of(role.other()).to_bytes());
+        crate::peer::log::create_both(tx, &relationship, own_chain, peer_chain);
+        Ok(relationship)
+    }
+
+    /// Replaces its boxes, and opens or closes ours accordingly.
+    pub(crate) fn set_boxes(&mut self, tx: &mut Tx<'_>, boxes: RelationshipBoxes) {
+        if boxes == self.boxes {
+            return;
+        }
+
+        boxes::move_boxes(
+            tx,
+            &self.box_seed(),
+            BoxAudience::Peer(self.id),
+            &self.boxes.own_markets,
+            &boxes.own_markets,
+        );
+        if boxes.is_needed && !self.boxes.is_needed {
+            tx.put(&Key::peer_with_boxes(self.id), &PeerRef(self.id));
+        }
+
+        self.opened_markets
+            .retain(|market| boxes.access_to(market).is_some());
+        self.boxes = boxes;
+        self.save(tx);
+    }
+
+    /// Closes the boxes that we had before the live seed.
+    pub(crate) fn close_legacy_boxes(&mut self, tx: &mut Tx<'_>) {
+        let open = std::mem::take(&mut self.legacy_boxes);
+        boxes::move_boxes(
+            tx,
+            &self.legacy_box_seed(),
+            BoxAudience::Peer(self.id),
+            &open,
+            &[],
+        );
+        self.save(tx);
+    }
+
+    /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds
+    /// anything else. The other person may have cancelled just as ours confirmed.
+    pub(crate) fn may_be_one_sided(&self, tx: &Tx<'_>) -> StoreResult<bool> {
+        let own = crate::peer::log::load_own(tx, self)?;
+        let peer_log = crate::peer::log::load_peer(tx, self)?;
+        // Logs that began after a restore have others before them.
+        let are_first_logs = own.log == self.my_first_log && peer_log.log == self.their_first_log;
+        let have_one_entry_each = own.next_sequence == 2 && peer_log.next_sequence == 2;
+        Ok(self.state == PeerState::Paired
+            && are_first_logs
+            && own.acknowledged == 0
+            && have_one_entry_each)
+    }
+
+    /// Erases a relationship that at most one side confirmed.
+    pub fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if self.state == PeerState::Paired {
+            crate::peer::watch_event::emit_for_peer(tx, self, "closed");
+        }
+
+        tx.delete(&Key::petname(tx.petname_tag(&self.petname)));
+        for set in &self.key_sets {
+            tx.delete(&Key::route(set.my_route));
+        }
+
+        crate::peer::log::erase(tx, self)?;
+        subject::clear_subject(tx, self.id)?;
+        ChosenLabels::default().save(tx, self.id)?;
+        crate::peer::domain::erase(tx, self.id);
+        crate::peer::restore_key::erase(tx, self.id);
+        self.delete_hint_keys(tx);
+        tx.delete(&Key::peer_to_dial(self.id));
+        if self.boxes.is_needed {
+            boxes::move_boxes(
+                tx,
+                &self.box_seed(),
+                BoxAudience::Peer(self.id),
+                &self.boxes.own_markets,
+                &[],
+            );
+            boxes::move_boxes(
+                tx,
+                &self.legacy_box_seed(),
+                BoxAudience::Peer(self.id),
+                &self.legacy_boxes,
+                &[],
+            );
+            tx.delete(&Key::peer_with_boxes(self.id));
+            tx.delete(&Key::postings(self.id));
+        }
+
+        Arrival::erase(tx, self.id)?;
+        tx.delete(&Key::concerns(self.id));
+        tx.delete(&Key::budgets(self.id));
+        tx.delete(&Key::unrecognised(self.id));
+        tx.delete(&Key::sweeps(self.id));
+        tx.delete(&Key::recalls(self.id));
+        tx.delete(&Key::counter_boxes(self.id));
+        tx.delete(&Key::incarnation(self.id));
+        tx.delete(&Key::device(self.id));
+        tx.delete(&Key::thread(self.id));
+        tx.delete(&Key::relationship(self.id));
+        tx.note_erased(self.id);
+        Ok(())
+    }
+}

@@ -1,0 +1,364 @@
+//! The boxes that invitations and counter codes name (`docs/PROTOCOL.md` §27.1).
+//!
+//! A node with a market always names them, since a phone can't dial even a public address.
+//!
+//! A person has new ones for each invitation, so that two invitations share nothing. A company has
+//! one lasting set for all its invitations and codes, since a market allows few new boxes a day.
+//! Each of its shards draws its own set, so that no two read one box.
+
+use std::collections::BTreeMap;
+
+use allod_crypto::{
+    SecretKey,
+    pairing::{MarketBox, Ways},
+};
+use serde::{Deserialize, Serialize};
+
+use super::invitation::{InvitationRow, InvitationState, pick_addresses};
+use crate::{
+    model::{
+        address::parse_multiaddr,
+        codec::Coded,
+        id::InvitationId,
+        market::{BoxAddress, MarketAccess, NamedBy},
+        time::Timestamp,
+    },
+    peer::{
+        boxes,
+        markets::{self, Market},
+        subject,
+    },
+    step::{
+        effect::BoxAudience,
+        secret::StoredKey,
+        shared::{self, SharedKind},
+        store::StoreResult,
+        table::{Key, Table},
+        task::Task,
+        tx::{Note, StepResult, Tx},
+    },
+};
+
+/// The id under which a company's boxes are stored.
+pub(crate) const COUNTER_ID: InvitationId = InvitationId::from_bytes([0; 16]);
+/// The id of the boxes that it had before it last replaced its codes. They stay open, since a
+/// customer's backup may know no other way to send a revocation.
+const FORMER_COUNTER: InvitationId = InvitationId::from_bytes([0xff; 16]);
+
+/// The ids of a company's own boxes, which its backups hold.
+pub(crate) const COUNTERS: [InvitationId; 2] = [COUNTER_ID, FORMER_COUNTER];
+
+/// The boxes of one invitation, or of the counter.
+#[derive(Serialize, Deserialize)]
+pub(super) struct InvitationBoxes {
+    /// The seed from which the secret of each box is derived.
+    seed: StoredKey,
+    /// The markets at which a box is open.
+    markets: Vec<MarketAccess>,
+    /// Whether known peers may call here too, as at the addresses beside it (`docs/PROTOCOL.md`
+    /// §7.4).
+    accepts_hellos: bool,
+}
+
+impl Coded for InvitationBoxes {}
+
+impl InvitationBoxes {
+    /// The ways that a new invitation or code names. A person's boxes come with them, and are not
+    /// open yet.
+    pub(super) fn prepare_ways(
+        tx: &mut Tx<'_>,
+        addresses: &[String],
+    ) -> StoreResult<(Ways, Option<Self>)> {
+        let accesses: Vec<_> = markets::load_ours(tx)?.iter().map(Market::access).collect();
+        Self::prepare_ways_at(tx, addresses, &accesses)
+    }
+
+    /// Like [`Self::prepare_ways`], with a person's boxes at these markets.
+    pub(super) fn prepare_ways_at(
+        tx: &mut Tx<'_>,
+        addresses: &[String],
+        accesses: &[MarketAccess],
+    ) -> StoreResult<(Ways, Option<Self>)> {
+        let dial_addresses = if shared::load_shard(tx)?.is_some() {
+            // A shard's addresses include its standby's, and either of the two may be the one that
+            // serves.
+            addresses
+                .iter()
+                .filter_map(|address| parse_multiaddr(address))
+                .collect()
+        } else {
+            pick_addresses(addresses)
+        };
+        let mut ways = Ways::from(dial_addresses);
+        if accesses.is_empty() {
+            return Ok((ways, None));
+        }
+
+        if !subject::is_company(tx)? {
+            let fresh = Self::generate(tx, addresses, accesses);
+            ways.boxes = fresh.market_boxes();
+            return Ok((ways, Some(fresh)));
+        }
+
+        let counter: Self = match tx.get(&Key::pairing_boxes(COUNTER_ID))? {
+            Some(counter) => counter,
+            None => {
+                let counter = Self::generate(tx, addresses, accesses);
+                counter.save(tx, COUNTER_ID, &[]);
+                counter
+            }
+        };
+        ways.boxes = counter.market_boxes();
+        Ok((ways, None))
+    }
+
+    /// New boxes at these markets, for an invitation that also names `addresses`.
+    fn generate(tx: &mut Tx<'_>, addresses: &[String], accesses: &[MarketAccess]) -> Self {
+        Self {
+            seed: StoredKey::from_key(&SecretKey::random(tx.rng)),
+            markets: accesses.to_vec(),
+            accepts_hellos: !addresses.is_empty(),
+        }
+    }
+
+    /// The boxes in the form that an invitation holds.
+    fn market_boxes(&self) -> Vec<MarketBox> {
+        boxes::derive_addresses(&self.seed.key(), &self.markets)
+            .into_iter()
+            .map(|address| MarketBox {
+                market: address.market.to_string(),
+                name: address.name.0,
+            })
+            .collect()
+    }
+
+    /// Stores it, and opens and closes what differs from `before`.
+    fn save(&self, tx: &mut Tx<'_>, id: InvitationId, before: &[MarketAccess]) {
+        self.move_boxes(tx, id, before, &self.markets);
+        tx.put(&Key::pairing_boxes(id), self);
+    }
+
+    /// Opens and closes boxes, so that they are at the `new` markets and no longer at the `old`
+    /// ones.
+    fn move_boxes(
+        &self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        old: &[MarketAccess],
+        new: &[MarketAccess],
+    ) {
+        let serves = if COUNTERS.contains(&id) {
+            BoxAudience::Counter
+        } else {
+            BoxAudience::Invitation(id)
+        };
+        boxes::move_boxes(tx, &self.seed.key(), serves, old, new);
+    }
+
+    /// Closes all boxes, and deletes the row.
+    fn close(&self, tx: &mut Tx<'_>, id: InvitationId) {
+        self.move_boxes(tx, id, &self.markets, &[]);
+        tx.delete(&Key::pairing_boxes(id));
+    }
+
+    fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<(InvitationId, Self)>> {
+        let rows = tx.scan_all(&Key::table(Table::PairingBoxes))?;
+        Ok(rows
+            .into_iter()
+            .map(|(key, row)| (key.invitation_id(), row))
+            .collect())
+    }
+}
+
+/// A person's invitations whose boxes are open, each with its expiry for as long as it can be used.
+#[derive(Default)]
+pub(super) struct OpenInvitationBoxes(BTreeMap<InvitationId, Option<Timestamp>>);
+
+impl OpenInvitationBoxes {
+    /// Opens the boxes of an earlier run again, and closes those whose invitation is spent.
+    pub(super) fn reopen(tx: &mut Tx<'_>) -> StoreResult<Self> {
+        let mut expiries = BTreeMap::new();
+        for (id, entrance) in InvitationBoxes::load_all(tx)? {
+            let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
+            if let Some(row) = row
+                && row.state == InvitationState::Open
+                && row.expires > tx.wall()
+            {
+                expiries.insert(id, Some(row.expires));
+            } else if !COUNTERS.contains(&id) {
+                entrance.close(tx, id);
+                continue;
+            }
+            entrance.move_boxes(tx, id, &[], &entrance.markets);
+        }
+
+        ensure_counter_boxes(tx)?;
+        Ok(Self(expiries))
+    }
+
+    /// Stores and opens the boxes of a new invitation.
+    pub(super) fn open(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        entrance: &InvitationBoxes,
+        expires: Timestamp,
+    ) {
+        entrance.save(tx, id, &[]);
+        self.0.insert(id, Some(expires));
+    }
+
+    /// Notes that an invitation was used or cancelled.
+    pub(super) fn mark_spent(&mut self, id: InvitationId) {
+        if let Some(expires) = self.0.get_mut(&id) {
+            *expires = None;
+        }
+    }
+
+    /// Closes the boxes of invitations that are spent or expired, unless they are still in use.
+    pub(super) fn close_spent(
+        &mut self,
+        tx: &mut Tx<'_>,
+        is_in_use: impl Fn(InvitationId) -> bool,
+    ) -> StoreResult<()> {
+        let now = tx.wall();
+        let spent = self.0.extract_if(.., |id, expires| {
+            // An expired invitation counts as spent from now on, so that it wakes the engine only
+            // once.
+            if expires.is_some_and(|at| at <= now) {
+                *expires = None;
+            }
+            expires.is_none() && !is_in_use(*id)
+        });
+        for (id, _) in spent {
+            if let Some(entrance) = tx.get::<InvitationBoxes>(&Key::pairing_boxes(id))? {
+                entrance.close(tx, id);
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn next_expiry(&self) -> Option<Timestamp> {
+        self.0.values().flatten().copied().min()
+    }
+}
+
+/// Closes the boxes at markets that are no longer ours. The counter also gets one at each new
+/// market.
+pub(crate) fn apply_market_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
+    let our_markets = markets::load_ours(tx)?;
+    for (id, mut entrance) in InvitationBoxes::load_all(tx)? {
+        let old = std::mem::take(&mut entrance.markets);
+        for market in &our_markets {
+            if id == COUNTER_ID || old.iter().any(|access| access.url == market.url) {
+                entrance.markets.push(market.access());
+            }
+        }
+
+        // A choice has its boxes at the seller's markets, which stay.
+        for access in &old {
+            let is_ours = our_markets.iter().any(|market| market.url == access.url);
+            if access.named_by == NamedBy::Others && !is_ours {
+                entrance.markets.push(access.clone());
+            }
+        }
+        entrance.save(tx, id, &old);
+    }
+    ensure_counter_boxes(tx)
+}
+
+/// Opens the counter of a company that has a market. Its customers find it there once their own
+/// boxes are gone.
+fn ensure_counter_boxes(tx: &mut Tx<'_>) -> StoreResult<()> {
+    if subject::is_company(tx)? {
+        InvitationBoxes::prepare_ways(tx, &[])?;
+    }
+    Ok(())
+}
+
+/// The boxes of this company's counter, in ascending order of market. Each shard has its own.
+pub(crate) fn counter_boxes(tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
+    let counter = tx.get::<InvitationBoxes>(&Key::pairing_boxes(COUNTER_ID))?;
+    Ok(counter
+        .map(|counter| boxes::derive_addresses(&counter.seed.key(), &counter.markets))
+        .unwrap_or_default())
+}
+
+/// Lists the boxes of this company's counter, for the file at its domain.
+#[derive(Debug)]
+pub struct ListCounterBoxes;
+
+impl Task for ListCounterBoxes {
+    type Output = Vec<BoxAddress>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<BoxAddress>> {
+        Ok(counter_boxes(tx)?)
+    }
+}
+
+/// Changes whenever the company replaces its codes. Its shards share this, and not their seeds.
+#[derive(PartialEq, Serialize, Deserialize)]
+struct CounterGeneration([u8; 16]);
+
+impl Coded for CounterGeneration {}
+
+impl CounterGeneration {
+    fn key() -> Key {
+        Key::meta("counter-generation")
+    }
+
+    fn load(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
+        tx.get(&Self::key())
+    }
+
+    /// Gives this shard's counter new boxes, unless it has done so for this generation.
+    fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if Self::load(tx)?.as_ref() == Some(&self) {
+            return Ok(());
+        }
+
+        tx.put(&Self::key(), &self);
+        SHARED.note_changed(tx, "");
+        if let Some(mut entrance) = tx.get::<InvitationBoxes>(&Key::pairing_boxes(COUNTER_ID))? {
+            if let Some(oldest) = tx.get::<InvitationBoxes>(&Key::pairing_boxes(FORMER_COUNTER))? {
+                oldest.close(tx, FORMER_COUNTER);
+            }
+            tx.put(&Key::pairing_boxes(FORMER_COUNTER), &entrance);
+            entrance.seed = StoredKey::from_key(&SecretKey::random(tx.rng));
+            entrance.save(tx, COUNTER_ID, &[]);
+        }
+        Ok(())
+    }
+}
+
+/// Every shard moves its counter when one does.
+pub(crate) const SHARED: SharedKind = SharedKind {
+    prefix: "counter",
+    rank: 59,
+    // There is one such item at most, and its id is empty.
+    ids: |tx| {
+        Ok(CounterGeneration::load(tx)?
+            .map(|_| String::new())
+            .into_iter()
+            .collect())
+    },
+    read: |tx, _| Ok(CounterGeneration::load(tx)?.map(|generation| generation.encode())),
+    adopt: |tx, _, bytes| {
+        let generation: CounterGeneration = shared::decode(bytes.ok_or(shared::UNREADABLE)?)?;
+        generation.begin(tx)?;
+        tx.note(Note::ProfileChanged);
+        Ok(())
+    },
+};
+
+/// Gives the counter's boxes a new seed. Whoever has the old one can read and close the old boxes.
+pub(super) fn replace_counter_boxes(tx: &mut Tx<'_>) -> StoreResult<()> {
+    CounterGeneration(tx.random_bytes()).begin(tx)
+}
+
+/// Whether a known peer may call at the boxes of this invitation.
+pub(crate) fn accepts_hellos(tx: &Tx<'_>, id: InvitationId) -> StoreResult<bool> {
+    Ok(tx
+        .get::<InvitationBoxes>(&Key::pairing_boxes(id))?
+        .is_some_and(|entrance| entrance.accepts_hellos))
+}

@@ -1,0 +1,175 @@
+//! An index in memory of the stored invitations, so that no step has to read them all.
+//!
+//! It holds no secret. A scanner that names its invitation needs only the store. The first message
+//! of an older scanner names nothing, and has to be tried against one invitation after another: the
+//! newest always, the rest within a budget.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use allod_crypto::pairing::{Invitation, first_message_is_genuine};
+
+use super::{
+    invitation::{InvitationRow, InvitationState},
+    token_bucket::{Rate, TokenBucket},
+};
+use crate::{
+    model::{id::InvitationId, limits::STEP_WRITES_MAX, time::Timestamp},
+    step::{
+        shared,
+        store::StoreResult,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// How long an invitation is kept after it expires. Until then a second use can be told from an
+/// unknown secret.
+const RETENTION: Duration = Duration::from_secs(3_600);
+/// The newest invitations, against which every first message without a name is tried.
+const ALWAYS_TRIED: usize = 64;
+/// Further trials. The burst is enough to search all open invitations of a company twice.
+const TRIALS: Rate = Rate {
+    burst: 20_000,
+    every: Duration::from_millis(1),
+};
+
+/// The invitations that the store holds.
+#[derive(Default)]
+pub(super) struct InvitationIndex {
+    /// By the order in which they were made.
+    by_age: BTreeMap<u64, InvitationId>,
+    /// Their positions in that order, by expiry.
+    by_expiry: BTreeSet<(Timestamp, u64)>,
+    /// Those that nobody used or cancelled, by expiry.
+    open: BTreeSet<(Timestamp, InvitationId)>,
+    /// Limits the trials beyond [`ALWAYS_TRIED`].
+    trials: TokenBucket,
+}
+
+impl InvitationIndex {
+    /// Reads the invitations of an earlier run.
+    pub(super) fn load(tx: &Tx<'_>) -> StoreResult<Self> {
+        let mut found = Vec::new();
+        let mut after = None;
+        loop {
+            let mut page =
+                tx.scan::<InvitationRow>(&Key::table(Table::Invitations), after.as_ref(), 1_000)?;
+            for (key, row) in &page {
+                let is_open = row.state == InvitationState::Open;
+                found.push((row.expires, key.invitation_id(), is_open));
+            }
+            let Some((last, _)) = page.pop() else { break };
+            after = Some(last);
+        }
+
+        found.sort_unstable();
+        let mut index = Self::default();
+        for (expires, id, is_open) in found {
+            index.add(id, expires);
+            if !is_open {
+                index.mark_spent(id, expires);
+            }
+        }
+        Ok(index)
+    }
+
+    /// Adds an open invitation, as the newest.
+    pub(super) fn add(&mut self, id: InvitationId, expires: Timestamp) {
+        let position = self.by_age.last_key_value().map_or(0, |(last, _)| last + 1);
+        self.by_age.insert(position, id);
+        self.by_expiry.insert((expires, position));
+        self.open.insert((expires, id));
+    }
+
+    /// Notes that an invitation was used or cancelled.
+    pub(super) fn mark_spent(&mut self, id: InvitationId, expires: Timestamp) {
+        self.open.remove(&(expires, id));
+    }
+
+    /// How many invitations can still be used.
+    pub(super) fn count_open(&mut self, now: Timestamp) -> usize {
+        while self
+            .open
+            .first()
+            .is_some_and(|(expires, _)| *expires <= now)
+        {
+            self.open.pop_first();
+        }
+        self.open.len()
+    }
+
+    /// When the next invitation is to be deleted.
+    pub(super) fn next_deletion_at(&self) -> Option<Timestamp> {
+        self.by_expiry
+            .first()
+            .map(|(expires, _)| expires.after(RETENTION))
+    }
+
+    /// Deletes some of the invitations whose time is over.
+    pub(super) fn delete_expired(&mut self, tx: &mut Tx<'_>) {
+        for _ in 0..STEP_WRITES_MAX / 4 {
+            if self.next_deletion_at().is_none_or(|at| at > tx.wall()) {
+                break;
+            }
+            if let Some((expires, position)) = self.by_expiry.pop_first()
+                && let Some(id) = self.by_age.remove(&position)
+            {
+                self.mark_spent(id, expires);
+                tx.delete(&Key::invitation(id));
+            }
+        }
+    }
+
+    /// Searches for the invitation of a first message that names none, newest first.
+    pub(super) fn search(
+        &mut self,
+        tx: &Tx<'_>,
+        noise: &[u8],
+    ) -> StoreResult<Option<MatchedInvitation>> {
+        for (tried, id) in self.by_age.values().rev().enumerate() {
+            if tried >= ALWAYS_TRIED && !self.trials.try_take(TRIALS, tx.now.running) {
+                break;
+            }
+            if let Some(found) = match_first_message(tx, *id, noise)? {
+                return Ok(Some(found));
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// The invitation that a genuine first message belongs to.
+pub(super) type MatchedInvitation = (InvitationId, InvitationRow, Invitation);
+
+/// The id that an invitation of this name gets now.
+pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<InvitationId> {
+    shared::with_shard_byte(tx, tx.invitation_tag(name).into())
+}
+
+/// The id of the stored invitation of this name. Its last byte may be any, since the home may have
+/// become a shard meanwhile, or have ceased to be one.
+pub(super) fn find_id_by_name(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<InvitationId>> {
+    let prefix = Key::table(Table::Invitations).join(&tx.invitation_tag(name)[..15]);
+    let rows = tx.scan_raw(&prefix, None, 1)?;
+    Ok(rows.first().map(|(key, _)| key.invitation_id()))
+}
+
+/// Returns an invitation if the first message was made by somebody who holds it.
+pub(super) fn match_first_message(
+    tx: &Tx<'_>,
+    id: InvitationId,
+    noise: &[u8],
+) -> StoreResult<Option<MatchedInvitation>> {
+    let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else {
+        return Ok(None);
+    };
+    match Invitation::from_bytes(&row.raw) {
+        Ok(invitation) if first_message_is_genuine(&invitation, noise) => {
+            Ok(Some((id, row, invitation)))
+        }
+        _ => Ok(None),
+    }
+}

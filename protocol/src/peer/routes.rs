@@ -1,0 +1,216 @@
+//! The boxes at which a peer is reached beside its own (`docs/PROTOCOL.md` §27.2).
+//!
+//! A company's counter answers where its box for us is lost or was never opened. Its former boxes
+//! get our revocations, since whoever named the present ones may be a thief. Neither kind makes us
+//! contact a market that our person has not accepted.
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    model::{
+        codec::Coded,
+        limits::{FORMER_BOXES_MAX, FORMER_BOXES_RETENTION, MARKETS_MAX},
+        market::{BoxAddress, BoxName, BoxSecret, MarketAccess, MarketUrl},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{boxes::FormerBox, markets, pairing::invitation_boxes, relationship::Relationship},
+    step::{
+        effect::MarketRoute,
+        store::StoreResult,
+        table::Key,
+        task::Task,
+        tx::{Note, StepResult, Tx},
+    },
+    wire::extras::{CounterList, Extras, LiveKey},
+};
+
+/// The counter of a pairing that an earlier release made. Later ones are in the relationship's row.
+#[derive(Default, Serialize, Deserialize)]
+struct PairedCounter(Vec<BoxAddress>);
+
+impl Coded for PairedCounter {}
+
+impl Relationship {
+    /// Replaces the peer's boxes, and remembers those that we used.
+    pub(crate) fn replace_their_boxes(&mut self, boxes: Vec<BoxAddress>, now: Timestamp) {
+        let old = std::mem::replace(&mut self.boxes.peer_boxes, boxes);
+        let current = &self.boxes.peer_boxes;
+        self.their_former_boxes.retain(|former| {
+            now.since(former.replaced_at) < FORMER_BOXES_RETENTION
+                && !current.contains(&former.address)
+        });
+
+        for address in old {
+            if !current.contains(&address) && self.boxes.access_to(&address.market).is_some() {
+                self.their_former_boxes.push(FormerBox {
+                    address,
+                    replaced_at: now,
+                });
+            }
+        }
+        // The oldest stay, so that a thief can't push out the owner's.
+        self.their_former_boxes.truncate(FORMER_BOXES_MAX);
+    }
+
+    /// Adds the extras that locate and identify this home: its boxes, its counter's boxes and its
+    /// live key.
+    pub(crate) fn add_home_extras(&self, tx: &Tx<'_>, extras: Extras) -> StoreResult<Extras> {
+        let live = self
+            .live_identity()
+            .map(|live| LiveKey(live.public().to_bytes()));
+        let counter_boxes = self.own_counter(tx)?;
+        let counter = (!counter_boxes.is_empty()).then_some(CounterList(counter_boxes));
+        Ok(extras
+            .with_optional(self.box_list())
+            .with_optional(counter)
+            .with_optional(live))
+    }
+
+    /// The first box of the counter that we would announce to this peer.
+    pub(crate) fn counter_to_announce(&self, tx: &Tx<'_>) -> StoreResult<Option<BoxName>> {
+        Ok(self.own_counter(tx)?.first().map(|address| address.name))
+    }
+
+    /// The boxes of our counter, if this relationship uses boxes at all.
+    fn own_counter(&self, tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
+        if self.boxes.own_markets.is_empty() {
+            Ok(Vec::new())
+        } else {
+            invitation_boxes::counter_boxes(tx)
+        }
+    }
+
+    /// The routes to the peer's own boxes.
+    pub(crate) fn routes(&self) -> Vec<MarketRoute> {
+        self.boxes
+            .shared_boxes()
+            .map(|(market, to)| self.route_to(market, to))
+            .collect()
+    }
+
+    /// A route to a box. The answers come to our box at the same market.
+    pub(crate) fn route_to(&self, market: MarketAccess, to: BoxName) -> MarketRoute {
+        MarketRoute {
+            reply: BoxSecret::derive(&self.box_seed(), &market.url),
+            market,
+            to,
+        }
+    }
+
+    /// The routes to the peer's counter, at most one for each of the markets where we have a box.
+    pub(crate) fn counter_routes(&self, tx: &Tx<'_>) -> StoreResult<Vec<MarketRoute>> {
+        if self.boxes.own_markets.is_empty() {
+            return Ok(Vec::new());
+        }
+
+        let PairedCounter(paired) = tx.get(&Key::counter_boxes(self.id))?.unwrap_or_default();
+        let mut routes = Vec::new();
+        for market in &self.boxes.own_markets {
+            let mut candidates = self
+                .listed_counter
+                .iter()
+                .chain(&self.their_counter)
+                .chain(&paired);
+            if let Some(counter) = candidates.find(|counter| counter.market == market.url) {
+                routes.push(self.route_to(market.clone(), counter.name));
+            }
+        }
+        Ok(routes)
+    }
+
+    /// Of [`Self::counter_routes`], those at markets where we know no box of the peer's.
+    pub(crate) fn counter_routes_without_peer_box(
+        &self,
+        tx: &Tx<'_>,
+    ) -> StoreResult<Vec<MarketRoute>> {
+        let mut routes = self.counter_routes(tx)?;
+        routes.retain(|route| {
+            self.boxes
+                .peer_boxes
+                .iter()
+                .all(|address| address.market != route.market.url)
+        });
+        Ok(routes)
+    }
+
+    /// All boxes that get our recalls. The counter is always among them, since the peer's own boxes
+    /// change when it restores a backup, and this copy of our home may not have heard of that.
+    pub(crate) fn recall_boxes(&self, tx: &Tx<'_>) -> StoreResult<Vec<(MarketAccess, BoxName)>> {
+        let mut boxes: Vec<_> = self.boxes.shared_boxes().collect();
+        boxes.extend(
+            self.counter_routes(tx)?
+                .into_iter()
+                .map(|route| (route.market, route.to)),
+        );
+        for former in &self.their_former_boxes {
+            if tx.wall().since(former.replaced_at) < FORMER_BOXES_RETENTION
+                && let Some(market) = self.boxes.access_to(&former.address.market)
+            {
+                boxes.push((market.clone(), former.address.name));
+            }
+        }
+        Ok(boxes)
+    }
+
+    /// The markets that the peer has signed or lists at its domain, and that our person has not
+    /// accepted.
+    pub(crate) fn unaccepted_markets(&self) -> Vec<MarketUrl> {
+        let listed = if self.boxes.is_needed {
+            self.listed_counter.as_slice()
+        } else {
+            &[]
+        };
+        let mut markets: Vec<MarketUrl> = self
+            .boxes
+            .peer_boxes
+            .iter()
+            .chain(listed)
+            .map(|address| address.market.clone())
+            .collect();
+        markets.retain(|url| self.boxes.access_to(url).is_none());
+        markets.sort();
+        markets.dedup();
+        markets
+    }
+}
+
+/// Lets one relationship use markets that the peer has named. Our person must have seen their
+/// addresses.
+///
+/// # Errors
+/// [`Refusal::NoSuchMarket`] for a market that is not among the peer's `unaccepted_markets`.
+#[derive(Debug)]
+pub struct FollowMarkets {
+    /// The peer's petname.
+    pub peer: String,
+    /// Only the first [`MARKETS_MAX`] count.
+    pub markets: Vec<MarketUrl>,
+}
+
+impl Task for FollowMarkets {
+    type Output = ();
+    const MAY_USE_RESERVE: bool = true;
+    const AWAITS_DELIVERY: bool = false;
+
+    fn run(mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let mut peer = Relationship::resolve(tx, &self.peer)?;
+        let offered = peer.unaccepted_markets();
+        if let Some(other) = self.markets.iter().find(|url| !offered.contains(url)) {
+            return Err(Refusal::NoSuchMarket {
+                market: other.to_string(),
+            }
+            .into());
+        }
+
+        self.markets.truncate(MARKETS_MAX);
+        let mut boxes = peer.boxes.clone();
+        boxes.allow_markets(&self.markets);
+        boxes.mark_needed(&markets::load_ours(tx)?);
+        peer.set_boxes(tx, boxes);
+
+        tx.note(Note::ProfileChanged);
+        tx.note(Note::RecallChanged(peer.id));
+        Ok(())
+    }
+}
