@@ -165,6 +165,10 @@ page-asks-title = { $count ->
     }
 page-who-has-what = Who has what
 page-companies-none = You aren’t lending anything.
+page-companies-unlisted = This copy of your data may not list all your loans
+page-company-unlisted = { $peer } may have details that this copy doesn’t list
+page-has-unlisted = loans may be missing here
+page-end-takes-unlisted = You’ll take back everything, including loans that this copy doesn’t list.
 page-all-companies = All { $count } companies
 page-moving = Moving? <a href="/move">Change your address once</a>, and get a checklist of who to tell.
 page-address-as-lent = Address when you lent it

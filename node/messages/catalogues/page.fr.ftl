@@ -164,6 +164,10 @@ page-asks-title = { $count ->
     }
 page-who-has-what = Qui a quoi
 page-companies-none = Vous ne prêtez rien.
+page-companies-unlisted = Cette copie de vos données ne connaît peut-être pas tous vos prêts
+page-company-unlisted = { $peer } a peut-être des informations que cette copie ne connaît pas
+page-has-unlisted = des prêts manquent peut-être ici
+page-end-takes-unlisted = Vous reprenez tout, y compris les prêts que cette copie ne connaît pas.
 page-all-companies = Les { $count } entreprises
 page-moving = Vous déménagez ? <a href="/move">Changez d’adresse une seule fois</a> : Allod vous indique qui prévenir.
 page-address-as-lent = Adresse au moment du prêt

@@ -145,6 +145,10 @@ fn an_older_copy_is_not_called_damaged_and_stops_offering_what_is_done() {
 
     let mut page = enter(&ana);
     assert!(read(&mut page, "/companies/shop").contains("Take back everything"));
+    for screen in ["/", "/companies", "/companies/shop", "/companies/shop/end"] {
+        let shown = read(&mut page, screen);
+        assert!(!shown.contains("aren’t lending"), "{screen}: {shown}");
+    }
     ana.does("take-back shop --yes");
     until("the shop has heard", 60, || {
         ana.does("peers show shop")["all_taken_back"].is_string()

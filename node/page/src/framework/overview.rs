@@ -29,6 +29,8 @@ pub struct Company {
     pub is_doubted: bool,
     /// It has named a market that the person has not accepted.
     pub has_other_markets: bool,
+    /// It may hold grants that another copy of this home has made.
+    pub may_hold_unlisted: bool,
     /// What it was given, in any state.
     pub grants: Vec<Arc<GrantJson>>,
 }
@@ -41,6 +43,7 @@ impl Company {
             is_device: peer.device,
             is_doubted: !peer.device && is_news(peer),
             has_other_markets: !peer.other_markets.is_empty(),
+            may_hold_unlisted: peer.needs_sweep(),
             grants: Vec::new(),
         };
         (peer.peer.clone(), company)
@@ -154,6 +157,13 @@ impl PageContext {
 }
 
 impl Overview {
+    /// Whether any company may hold grants that this copy of the home does not list.
+    pub fn may_lack_grants(&self) -> bool {
+        self.companies
+            .values()
+            .any(|company| company.may_hold_unlisted)
+    }
+
     async fn read(context: &PageContext) -> Result<Self, PageError> {
         let peers = context.items(ListPeers::new()).await?;
         let mut overview = Self {

@@ -108,6 +108,8 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         msg!("page-companies-found", count, words = wanted.exact("q"))
     } else if names.is_empty() && others.found > 0 {
         msg!("page-register-count", count = others.found)
+    } else if lent_to == 0 && overview.may_lack_grants() {
+        "page-companies-unlisted".into()
     } else if lent_to == 0 && crate::devices::is_ending_elsewhere(&context).await? {
         "devices-page-ending".into()
     } else if lent_to == 0 && !elsewhere.0.is_empty() {
@@ -116,49 +118,55 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         msg!("page-companies-title", count = lent_to)
     };
 
-    context.screen(Tab::Companies, "page-place-companies").show(html! {
-        div.top {
-            h1 { (title) }
-            (company_places("/companies"))
-            @if known > LINES || !words.is_empty() {
-                (search_form("/companies", ["page-companies-search"; 2], wanted.exact("q")))
-            } @else if known == 0 {
-                (lead_line("page-companies-empty"))
-                (action_to("/connect", "page-connect-title"))
+    context
+        .screen(Tab::Companies, "page-place-companies")
+        .show(html! {
+            div.top {
+                h1 { (title) }
+                (company_places("/companies"))
+                @if known > LINES || !words.is_empty() {
+                    (search_form("/companies", ["page-companies-search"; 2], wanted.exact("q")))
+                } @else if known == 0 {
+                    (lead_line("page-companies-empty"))
+                    (action_to("/connect", "page-connect-title"))
+                }
             }
-        }
-        @if !peers.is_empty() {
-            ul.ledger {
-                @for peer in &peers {
-                    @let name = &peer.peer;
-                    li {
-                        @let holds = holdings.get(name).map_or_else(|| say("page-has-nothing"), things_until);
-                        (titled_row(company(name), holds))
-                        @if let Some(ask) = asks.iter().find(|ask| ask.peer == *name) {
-                            p {
-                                @let count = asked_things(ask, &[]).len();
-                                b { (msg!("page-company-it-asks", count)) } " "
-                                a href={ "/asks/" (ask.ask) } { (say("page-ask-see")) }
+            @if !peers.is_empty() {
+                ul.ledger {
+                    @for peer in &peers {
+                        @let name = &peer.peer;
+                        li {
+                            @let holds = match holdings.get(name) {
+                                Some(holding) => things_until(holding),
+                                None if peer.needs_sweep() => say("page-has-unlisted"),
+                                None => say("page-has-nothing"),
+                            };
+                            (titled_row(company(name), holds))
+                            @if let Some(ask) = asks.iter().find(|ask| ask.peer == *name) {
+                                p {
+                                    @let count = asked_things(ask, &[]).len();
+                                    b { (msg!("page-company-it-asks", count)) } " "
+                                    a href={ "/asks/" (ask.ask) } { (say("page-ask-see")) }
+                                }
                             }
-                        }
-                        @let state = crate::peers::first(peer)
-                            .or_else(|| untold::short(peer))
-                            .or_else(|| standing(peer));
-                        @if let Some(state) = state {
-                            p { (state) }
-                        } @else if let Some(at) = last_use(name) {
-                            p { (msg!("page-company-used", when = locale().moment(at))) }
+                            @let state = crate::peers::first(peer)
+                                .or_else(|| untold::short(peer))
+                                .or_else(|| standing(peer));
+                            @if let Some(state) = state {
+                                p { (state) }
+                            } @else if let Some(at) = last_use(name) {
+                                p { (msg!("page-company-used", when = locale().moment(at))) }
+                            }
                         }
                     }
                 }
             }
-        }
-        (others.above_pager)
-        (context.pager(names.len().max(others.found)))
-        @if known > 0 { (action_to("/connect", "page-connect-title")) }
-        (elsewhere)
-        (others.last)
-    })
+            (others.above_pager)
+            (context.pager(names.len().max(others.found)))
+            @if known > 0 { (action_to("/connect", "page-connect-title")) }
+            (elsewhere)
+            (others.last)
+        })
 }
 
 /// Describes a company's state if it is unusual.
@@ -248,10 +256,16 @@ async fn one(context: PageContext, name: String) -> PageResult {
         standing(&peer)
     };
 
+    let title = if count == 0 && peer.needs_sweep() {
+        msg!("page-company-unlisted", peer = &name)
+    } else {
+        msg!("page-company-title", peer = &name, count)
+    };
+
     context.screen(Tab::Companies, &name).show(html! {
         (back("/companies", "page-place-companies"))
         div.top {
-            h1 { (msg!("page-company-title", peer = &name, count)) }
+            h1 { (title) }
             @if let Some(holding) = &holding { p.lead.sentence { (why(&lent, holding)) } }
             p.soft {
                 (msg!("page-company-since", since = peer.since, heard))
@@ -584,6 +598,11 @@ async fn end_first(context: PageContext, name: String) -> PageResult {
     let context = context.about(&name).await;
     let lent = Lent::to(&context, &name).await?;
     let count = lent.by_company().first().map_or(0, count_things);
+    let what_ends = if context.peer(&name).await?.needs_sweep() {
+        "page-end-takes-unlisted".into()
+    } else {
+        msg!("page-end-takes", peer = &name, count)
+    };
     let company = company_path(&name);
     let yes = html! { span { (say_about("page-end-do", &name)) } };
     context
@@ -592,7 +611,7 @@ async fn end_first(context: PageContext, name: String) -> PageResult {
             (back_to_company(&name))
             (headline(say_about("page-end-title", &name)))
             ul.terms {
-                (term_item(msg!("page-end-takes", peer = &name, count)))
+                (term_item(what_ends))
                 (term_item(say_about("page-end-silence", &name)))
                 (term_item(say_about("page-end-lent-you", &name)))
                 (term_item("page-may-remember"))

@@ -47,7 +47,8 @@ async fn today(context: PageContext) -> PageResult {
     };
     let name = status.as_ref().map_or(name, |status| &status.name);
     let first_name = name.split_whitespace().next().unwrap_or_default();
-    let asks = context.overview().await?.asks.clone();
+    let overview = context.overview().await?;
+    let asks = overview.asks.clone();
     let lent = Lent::all(&context).await?;
     let events = happened::of_late(&context, None, HAPPENED_SHOWN).await?;
     let doubts = crate::peers::of_all(&context).await?;
@@ -124,7 +125,9 @@ async fn today(context: PageContext) -> PageResult {
                 }
                 aside.part aria-labelledby="now" {
                     h2 #now { (say("page-who-has-what")) }
-                    @if is_lending_elsewhere {
+                    @if overview.may_lack_grants() {
+                        (link_line("/companies", "page-companies-unlisted"))
+                    } @else if is_lending_elsewhere {
                         (link_line("/companies", "devices-page-none-here"))
                     } @else if holdings.is_empty() {
                         (paragraph("page-companies-none"))
