@@ -1,15 +1,14 @@
-//! The command `documents`, and its actions on one document.
+//! The command `bills`, which lists bills and other documents, and acts on one of them.
 
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    AcceptDocuments, AcceptedDocumentsJson, BillState, Call, ConfirmDocument, CorrectDocument,
+    AcceptDocuments, AcceptedDocumentsJson, BillState, ConfirmDocument, CorrectDocument,
     DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson, JoinDocument, ListDocuments, PayDocument,
-    Request, SavedFileJson, ShowDocument, Subtype, Text,
+    Request, SavedFileJson, ShowDocument, Text,
 };
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
-    insights::figures::parse_number,
     locale::timestamp_of,
 };
 use allod_protocol::model::refusal::Code;
@@ -20,13 +19,13 @@ use crate::{
     files,
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Row, Session,
-        formatting::fit_cell,
+        formatting::{fit_cell, format_money, mark_guess},
         help_notes::HelpNotes,
-        row::{print_table, tabulate},
+        row::{print_table, table_from_rows, tabulate},
         screen::{
-            eprint_line, lang, locale, print, print_json_or_message, print_lines, print_message,
-            print_next_page_hint, print_paragraph, print_properties, render_table, translate,
-            translate_applicable,
+            eprint_line, lang, locale, print, print_json_or_message, print_message,
+            print_next_page_hint, print_notes, print_properties, render_table, show_table,
+            translate,
         },
     },
 };
@@ -40,8 +39,8 @@ commands! {
             .example("allod bills --due");
 }
 
-/// How much of a fingerprint a table shows as the id.
-const ID_SHOWN: usize = 8;
+/// How many characters of a fingerprint a table shows as the id.
+const SHORT_ID_CHARS: usize = 8;
 
 #[derive(Args)]
 #[command(args_conflicts_with_subcommands = true)]
@@ -71,7 +70,7 @@ enum Action {
     Correct {
         document: String,
         #[command(flatten)]
-        values: Box<Values>,
+        values: Box<CorrectedValues>,
     },
     Paid {
         document: String,
@@ -98,7 +97,7 @@ enum Action {
 }
 
 #[derive(Args)]
-struct Values {
+struct CorrectedValues {
     #[arg(long, allow_hyphen_values = true)]
     amount: Option<String>,
     #[arg(long, value_name = "AMOUNT", allow_hyphen_values = true)]
@@ -119,7 +118,8 @@ struct Values {
     iban: Option<String>,
     #[arg(long, value_parser = DOCUMENT_CATEGORIES)]
     category: Option<String>,
-    #[arg(long, value_name = "true|false", value_parser = ["true", "false"], hide_possible_values = true)]
+    #[arg(long, value_name = "true|false", value_parser = ["true", "false"])]
+    #[arg(hide_possible_values = true)]
     direct_debit: Option<String>,
 }
 
@@ -128,26 +128,17 @@ async fn documents(session: &Session, args: DocumentsArgs) -> CliResult {
         return list(session, &args).await;
     };
     match action {
-        Action::Show { document } => {
-            show(session, ShowDocument::new(id_of(&document)).to_call(), None).await
-        }
+        Action::Show { document } => show(session, &document).await,
         Action::Save { document, to } => save(session, &document, &to).await,
         Action::Correct { document, values } => correct(session, &document, *values).await,
         Action::Paid { document, by, undo } => {
-            let done = if undo {
+            let success = if undo {
                 "documents-noted-unpaid"
             } else {
                 "documents-noted-paid"
             };
-            show(
-                session,
-                PayDocument::new(id_of(&document))
-                    .payment(by)
-                    .undo(undo)
-                    .to_call(),
-                Some(done),
-            )
-            .await
+            let request = PayDocument::new(id_of(&document)).payment(by).undo(undo);
+            change(session, request, success).await
         }
         Action::Confirm {
             document,
@@ -155,26 +146,16 @@ async fn documents(session: &Session, args: DocumentsArgs) -> CliResult {
             consent,
         } => confirm(session, &document, undo, consent).await,
         Action::Join { document, other } => {
-            let done = if other.is_some() {
+            let success = if other.is_some() {
                 "documents-joined"
             } else {
                 "documents-separated"
             };
-            show(
-                session,
-                JoinDocument::new(id_of(&document)).to(other).to_call(),
-                Some(done),
-            )
-            .await
+            let request = JoinDocument::new(id_of(&document)).to(other);
+            change(session, request, success).await
         }
         Action::Accept { consent } => accept(session, consent).await,
     }
-}
-
-fn short_id(document: &str) -> &str {
-    let id = id_of(document);
-    let is_fingerprint = id.len() > 2 * ID_SHOWN && id.bytes().all(|byte| byte.is_ascii_hexdigit());
-    if is_fingerprint { &id[..ID_SHOWN] } else { id }
 }
 
 async fn list(session: &Session, args: &DocumentsArgs) -> CliResult {
@@ -182,195 +163,216 @@ async fn list(session: &Session, args: &DocumentsArgs) -> CliResult {
         .company(args.company.as_ref())
         .q(args.search.as_ref())
         .due(args.due);
-    let is_narrowed = args.company.is_some() || args.search.is_some();
-    let other = if is_narrowed {
+    let empty_id = if args.due {
+        "documents-none-due"
+    } else if args.company.is_some() || args.search.is_some() {
         "documents-none-found"
     } else {
         "documents-none"
     };
     let mut pages = session.unpaged_listing(request, &args.page);
-
-    let all = pages
-        .fetch_nonempty_or_end(if args.due {
-            "documents-none-due"
-        } else {
-            other
-        })
-        .await?;
-    print_table(&all, row)?;
+    let bills = pages.fetch_nonempty_or_end(empty_id).await?;
+    print_table(&bills, summary_row)?;
     print_next_page_hint(pages.next_cursor());
-    let warned = all
-        .iter()
-        .find(|one| Worded::new(one, locale()).is_alarming());
-    let id = short_id(&warned.unwrap_or(&all[0]).document);
-    print("")?;
 
+    let has_guess = bills.iter().any(|bill| !bill.guessed.is_empty());
+    let has_waiting = bills.iter().any(|bill| bill.waiting);
+    let suspect_id = bills
+        .iter()
+        .find(|bill| Worded::new(bill, locale()).is_alarming())
+        .map(|bill| short_id(&bill.document));
     let notes = [
-        (
-            "documents-guess-sign",
-            all.iter().any(|one| !one.guessed.is_empty()),
-        ),
-        ("documents-warning-next", warned.is_some()),
-        ("documents-waiting-next", all.iter().any(|one| one.waiting)),
-        ("documents-next", warned.is_none()),
+        ("documents-guess-sign", has_guess),
+        ("documents-warning-next", suspect_id.is_some()),
+        ("documents-waiting-next", has_waiting),
     ];
-    print_lines(translate_applicable(&notes, &facts!(id)))
+    print_notes(&notes, &facts!(id = suspect_id.unwrap_or_default()))
 }
 
-fn row(one: &DocumentJson) -> Row {
-    let marked = |name: &str, text: String| {
-        if one.is_guessed(name) && !text.is_empty() {
-            text + "?"
-        } else {
-            text
-        }
-    };
-    let day = |name: &str| marked(name, one.field_value(name).unwrap_or_default().to_owned());
-    let money = |amount| locale().money(parse_number(amount), one.currency.as_text());
+async fn show(session: &Session, document: &str) -> CliResult {
+    let request = ShowDocument::new(id_of(document));
+    let bill = session.call_or_print_json(request).await?;
+    print_properties(&detail_row(&bill))?;
 
-    let paid = match (&one.payment, one.state) {
-        (Some(payment), state) if state == BillState::Paid || one.is_guessed("paid_by") => {
-            marked("paid_by", payment.date.clone())
-        }
-        (None, BillState::Paid) => marked("payable", translate("documents-short-paid")),
-        _ => String::new(),
-    };
-    let name = fit_cell(if one.is_bill_or_credit() {
-        one.name()
-    } else {
-        &one.title
-    });
-    let name = if one.company.is_none() {
-        marked("author", name)
-    } else {
-        name
-    };
-    let has_rest = Worded::new(one, locale()).has_other_rest() || one.state == BillState::Credit;
-    let left = if has_rest { one.left.as_deref() } else { None };
-
-    let remark = match one.subtype {
-        _ if one.maybe_part_of.is_some() => translate("documents-short-maybe-part"),
-        Some(sort @ (Subtype::Unread | Subtype::PriceNotice)) => {
-            translate(format!("documents-category-{}", sort.as_str()))
-        }
-        _ => String::new(),
-    };
-    row! {
-        "documents-label-id" => short_id(&one.document),
-        "documents-label-date" => Some(day("date")).filter(|day| !day.is_empty())
-            .or_else(|| Some(locale().local_date(timestamp_of(&one.received)?)?.to_string())),
-        "documents-label-what" => name,
-        "documents-label-amount" => one.amount.as_deref().map(|amount| marked("amount", money(amount))),
-        "documents-label-payable" => left.map(|left| marked("left", money(left))),
-        "documents-label-warning" => [Worded::new(one, locale()).short_warnings(), remark]
-            .iter().filter(|it| !it.is_empty()).join(", "),
-        "documents-label-due" => (one.state == BillState::Due).then(|| day("due")),
-        "documents-label-paid" => paid,
-    }
-}
-
-/// Prints one document, after the sentence that says what was done.
-async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -> CliResult {
-    let one = session.call_or_print_json(call).await?;
-    let one = Worded::new(&one, locale());
-    let sentences = |ids: Vec<&str>| ids.into_iter().map(|id| one.text(id)).join(" ");
-    if let Some(done) = done {
-        print(&format!("{}\n", one.text(done)))?;
-    }
-
-    // The title of a bill's file is only its seller and its number.
-    let is_repeated = one.is_bill_or_credit() && one.original.is_some() && one.reference.is_some();
-    let standing = one.standing_ids().into_iter().chain(one.why_not_due_id());
-    let due = if one.state != BillState::Due && one.category == DOCUMENT_CATEGORIES[0] {
-        one.shown("due")
-    } else {
-        None
-    };
-    print_properties(&row! {
-        "documents-label-what" => (!is_repeated).then_some(&one.title),
-        "documents-label-category" => one.shown("category"),
-        "documents-label-company" => one.shown("company"),
-        "documents-label-sender" => one.sent_from(),
-        "documents-label-amount" => one.shown("amount"),
-        "documents-label-vat" => one.shown("vat"),
-        "documents-label-warning" => sentences(one.warning_ids().collect()),
-        "documents-label-state" => sentences(standing.collect()),
-        "documents-label-date" => one.shown("date"),
-        "documents-label-due" => due,
-        "documents-label-author" => one.shown("author"),
-        "documents-label-reference" => one.shown("reference"),
-        "documents-label-iban" => one.shown("iban"),
-        "documents-label-payment" => one.paid_by,
-        "documents-label-id" => one.document,
-    })?;
-    let id = short_id(&one.document);
-    if !one.papers.is_empty() || one.payments.len() > usize::from(one.is_settled()) {
-        let papers = one
-            .papers
-            .iter()
-            .map(|paper| (&paper.date, one.paper(paper), short_id(&paper.document)));
-        let papers = papers.map(|(day, words, id)| (day.as_text(), words, id));
-        let payments = one.payments.iter().map(|paid| {
-            (
-                paid.date.as_str(),
-                one.payment_words(paid),
-                paid.record.as_str(),
-            )
-        });
+    if !bill.papers.is_empty() || !bill.payments.is_empty() {
         print("")?;
+        show_table(table_from_rows(history_rows(&bill)))?;
+    }
+    print_warnings(&bill)
+}
 
-        print_table(
-            papers
-                .chain(payments)
-                .sorted_by_key(|(day, ..)| *day)
-                .collect_vec()
-                .iter(),
-            |(day, [what, _, amount], id)| {
-                row! {
-                    "documents-label-date" => day,
-                    "documents-label-papers" => what,
-                    "documents-label-amount" => amount,
-                    "documents-label-id" => id,
-                }
-            },
-        )?;
+/// Sends a request that changes a document. Prints the message `success`, and the warnings that the
+/// document has afterwards.
+async fn change(
+    session: &Session,
+    request: impl Request<Answer = DocumentJson>,
+    success: &str,
+) -> CliResult {
+    let bill = session.call_or_print_json(request).await?;
+    print(&Worded::new(&bill, locale()).text(success))?;
+    print_warnings(&bill)
+}
+
+/// Prints what the person must know before paying a bill, or before taking it as paid.
+fn print_warnings(bill: &DocumentJson) -> CliResult {
+    let bill = Worded::new(bill, locale());
+    let mut ids = bill.warning_ids().collect_vec();
+    ids.extend(bill.why_not_due_id());
+    if bill.is_guessed("paid_by") {
+        ids.push("documents-maybe-paid");
     }
-    if let Some(bill) = &one.part_of {
-        print_paragraph("documents-part-of")?;
-        print_message(msg!("documents-next", id = short_id(bill)))?;
+    if bill.reminded.is_some() {
+        ids.push("documents-reminded");
     }
-    if let Some(other) = &one.maybe_part_of {
-        print_paragraph(msg!(
-            "documents-join-next",
-            id,
-            other = short_id(&other.document)
-        ))?;
+    if !ids.is_empty() {
+        let lines = ids.iter().map(|id| bill.text(id)).join("\n");
+        print(&format!("\n{lines}"))?;
     }
-    if one.is_alarming() {
-        print_paragraph("documents-warning-advice")?;
-        print_message(msg!("documents-confirm-next", id))?;
-    }
-    if one
-        .guessed
-        .iter()
-        .any(|name| !["paid_by", "left"].contains(&name.as_str()))
-    {
-        print_message(msg!("documents-correct-next", id))
+
+    let duplicate_id = bill.maybe_part_of.as_ref().map(|paper| &paper.document);
+    let notes = [
+        ("documents-warning-advice", bill.is_alarming()),
+        ("documents-confirm-next", bill.is_alarming()),
+        ("documents-join-next", duplicate_id.is_some()),
+    ];
+    let other = short_id(duplicate_id.map_or("", String::as_str));
+    print_notes(&notes, &facts!(id = short_id(&bill.document), other))
+}
+
+/// The id of a document, abbreviated if it is a fingerprint.
+fn short_id(document: &str) -> &str {
+    let id = id_of(document);
+    let is_hex = id.bytes().all(|byte| byte.is_ascii_hexdigit());
+    if is_hex && id.len() > 2 * SHORT_ID_CHARS {
+        &id[..SHORT_ID_CHARS]
     } else {
-        Ok(())
+        id
     }
+}
+
+fn summary_row(bill: &DocumentJson) -> Row {
+    let name = if bill.is_bill_or_credit() {
+        bill.name()
+    } else {
+        &bill.title
+    };
+    let is_name_guessed = bill.company.is_none() && bill.is_guessed("author");
+    let worded = Worded::new(bill, locale());
+    let has_balance = bill.state == BillState::Credit || worded.has_other_rest();
+
+    let mut warnings = vec![worded.short_warnings()];
+    if bill.maybe_part_of.is_some() {
+        warnings.push(translate("documents-short-maybe-part"));
+    }
+    warnings.retain(|warning| !warning.is_empty());
+
+    row! {
+        "documents-label-id" => short_id(&bill.document),
+        "documents-label-date" => date_cell(bill),
+        "documents-label-what" => mark_guess(fit_cell(name), is_name_guessed),
+        "column-amount" => field_cell(bill, "amount"),
+        "column-left-to-pay" => has_balance.then(|| field_cell(bill, "left")),
+        "documents-label-due" => field_cell(bill, "due"),
+        "documents-label-state" => status_cell(bill),
+        "documents-label-warning" => warnings,
+    }
+}
+
+fn detail_row(bill: &DocumentJson) -> Row {
+    let discount = bill.discount.as_ref();
+    let discounted = discount.map(|it| format_money(&it.amount, bill.currency.as_text()));
+
+    let mut properties = summary_row(bill);
+    properties.extend(row! {
+        "documents-label-category" => Worded::new(bill, locale()).shown("category"),
+        "documents-label-author" => field_cell(bill, "author"),
+        "documents-label-sender" => bill.sent_from(),
+        "documents-label-reference" => field_cell(bill, "reference"),
+        "documents-label-iban" => Worded::new(bill, locale()).shown("iban"),
+        "documents-label-vat" => field_cell(bill, "vat"),
+        "column-former-price" => field_cell(bill, "former_amount"),
+        "documents-label-discounted" => discounted,
+        "documents-label-discount-end" => discount.map(|it| &it.until),
+        "documents-label-payment" => bill.paid_by,
+        "documents-label-part-of" => bill.part_of.as_deref().map(short_id),
+        "column-record" => bill.document,
+    });
+    properties
+}
+
+/// The papers and payments of a bill, oldest first.
+fn history_rows(bill: &DocumentJson) -> Vec<Row> {
+    let bill = Worded::new(bill, locale());
+    let mut rows = Vec::new();
+    for paper in &bill.papers {
+        let id = short_id(&paper.document);
+        rows.push(history_row(paper.date.as_text(), bill.paper(paper), id));
+    }
+    for payment in &bill.payments {
+        let words = bill.payment_words(payment);
+        rows.push(history_row(&payment.date, words, &payment.record));
+    }
+
+    // The first cell is the date.
+    rows.sort();
+    rows
+}
+
+fn history_row(date: &str, [what, _, amount]: [String; 3], id: &str) -> Row {
+    row! {
+        "documents-label-date" => date,
+        "documents-label-papers" => what,
+        "column-amount" => amount,
+        "documents-label-id" => id,
+    }
+}
+
+/// The value of the field `name`, marked if it is a guess. It is empty if there is none.
+fn field_cell(bill: &DocumentJson, name: &str) -> String {
+    let text = match (name, bill.field_value(name)) {
+        (_, None) => String::new(),
+        ("amount" | "former_amount" | "left" | "vat", Some(amount)) => {
+            format_money(amount, bill.currency.as_text())
+        }
+        (_, Some(value)) => value.to_owned(),
+    };
+    mark_guess(text, bill.is_guessed(name))
+}
+
+/// The date on a document, or else the day on which it arrived.
+fn date_cell(bill: &DocumentJson) -> Option<String> {
+    if bill.date.is_some() {
+        return Some(field_cell(bill, "date"));
+    }
+    let received = timestamp_of(&bill.received)?;
+    Some(locale().local_date(received)?.to_string())
+}
+
+/// The status of a bill in a word or two. Any other document has its type instead.
+fn status_cell(bill: &DocumentJson) -> Option<String> {
+    let (id, is_guess) = match bill.state {
+        BillState::None => return Worded::new(bill, locale()).shown("category"),
+        BillState::Credit => ("documents-status-credit", false),
+        BillState::Paid if bill.is_settled() || bill.marked_paid => {
+            ("documents-status-paid", false)
+        }
+        BillState::Paid => ("documents-status-settled", bill.is_guessed("payable")),
+        _ if bill.is_guessed("paid_by") => ("documents-status-paid", true),
+        _ if bill.direct_debit => ("documents-status-debit", bill.is_guessed("direct_debit")),
+        BillState::Due => ("documents-status-due", false),
+        BillState::Open => ("documents-status-open", false),
+    };
+    Some(mark_guess(translate(id), is_guess))
 }
 
 async fn save(session: &Session, document: &str, to: &Path) -> CliResult {
-    let one = session.call(ShowDocument::new(id_of(document))).await?;
-    let none = || {
-        CliError::failed(
-            Code::NotFound,
-            msg!("documents-no-file", path = &one.document),
-        )
+    let bill = session.call(ShowDocument::new(id_of(document))).await?;
+    let Some(original) = &bill.original else {
+        let message = msg!("documents-no-file", path = &bill.document);
+        return Err(CliError::failed(Code::NotFound, message));
     };
-    let bytes =
-        files::download_stored_file(session, one.original.as_ref().ok_or_else(none)?, to).await?;
+
+    let bytes = files::download_stored_file(session, original, to).await?;
     let file = to.display().to_string();
     print_json_or_message(
         &SavedFileJson { file, bytes },
@@ -378,76 +380,62 @@ async fn save(session: &Session, document: &str, to: &Path) -> CliResult {
     )
 }
 
-async fn correct(session: &Session, document: &str, values: Values) -> CliResult {
-    let Values {
-        amount,
-        payable,
-        currency,
-        date,
-        due,
-        company,
-        author,
-        reference,
-        iban,
-        category,
-        direct_debit,
-    } = values;
-
+/// Corrects the given fields. Without any, it confirms the guesses.
+async fn correct(session: &Session, document: &str, values: CorrectedValues) -> CliResult {
+    // In the order of `DOCUMENT_FIELDS`.
     let typed = [
-        amount,
-        payable,
-        currency,
-        date,
-        due,
-        company,
-        author,
-        reference,
-        iban,
-        category,
-        direct_debit,
+        values.amount,
+        values.payable,
+        values.currency,
+        values.date,
+        values.due,
+        values.company,
+        values.author,
+        values.reference,
+        values.iban,
+        values.category,
+        values.direct_debit,
     ];
-    let typed = DOCUMENT_FIELDS.into_iter().zip(typed);
-    let values = typed.filter_map(|((name, _), typed)| Some(as_taken(name, &typed?, lang())));
-    let unread = || CliError::failed(Code::Invalid, "documents-bad-amount");
-    let mut correction = CorrectDocument::new(id_of(document));
-    correction.values = values.collect::<Option<_>>().ok_or_else(unread)?;
-    correction.rest_is_right = correction.values.is_empty();
-    show(session, correction.to_call(), Some("documents-corrected")).await
+
+    let mut request = CorrectDocument::new(id_of(document));
+    request.values = DOCUMENT_FIELDS
+        .into_iter()
+        .zip(typed)
+        .filter_map(|((name, _), typed)| Some(as_taken(name, &typed?, lang())))
+        .collect::<Option<_>>()
+        .ok_or_else(|| CliError::failed(Code::Invalid, "documents-bad-amount"))?;
+    request.rest_is_right = request.values.is_empty();
+    change(session, request, "documents-corrected").await
 }
 
+/// Shows a bill's warnings and what confirming it means, asks, and then confirms it.
 async fn confirm(session: &Session, document: &str, undo: bool, consent: Consent) -> CliResult {
     let consent = consent.waived_if(undo);
-    let one = session.call(ShowDocument::new(id_of(document))).await?;
+    let bill = session.call(ShowDocument::new(id_of(document))).await?;
     if consent.will_prompt() {
-        let one = Worded::new(&one, locale());
-        one.warning_ids()
-            .chain([one.confirming_id()])
-            .for_each(|id| eprint_line(&one.text(id)));
+        let bill = Worded::new(&bill, locale());
+        for id in bill.warning_ids().chain([bill.confirming_id()]) {
+            eprint_line(&bill.text(id));
+        }
     }
-
     consent.confirm("documents-confirm-ask").await?;
-    let done = if undo {
+
+    let success = if undo {
         "documents-unconfirmed"
     } else {
         "documents-confirmed"
     };
-    show(
-        session,
-        ConfirmDocument::new(one.id()).undo(undo).to_call(),
-        Some(done),
-    )
-    .await
+    change(session, ConfirmDocument::new(bill.id()).undo(undo), success).await
 }
 
+/// Shows the documents that are waiting, asks, and accepts exactly those.
 async fn accept(session: &Session, consent: Consent) -> CliResult {
-    let mut waiting = session
-        .call(ListDocuments::new().current(true))
-        .await?
-        .items;
-    waiting.retain(|one| one.waiting);
+    let request = ListDocuments::new().current(true);
+    let mut waiting = session.call(request).await?.items;
+    waiting.retain(|bill| bill.waiting);
     if !waiting.is_empty() {
         if consent.will_prompt() {
-            eprint_line(&render_table(tabulate(&waiting, row)));
+            eprint_line(&render_table(tabulate(&waiting, summary_row)));
         }
         consent.confirm("documents-accept-ask").await?;
     }

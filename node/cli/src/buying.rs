@@ -1,15 +1,16 @@
-//! Buying: a person's wishes, the offers that their node ranks, and the choice of one.
-//!
-//! The engine keeps wishes, quotes and choices. This feature prices and orders offers, shows what
-//! would leave, and does the work at markets.
+//! The commands `intent` and `offer`: a person's wishes, the offers that their node ranks, and the
+//! choice of one.
 
 mod intent;
 mod lines;
 mod offer;
+mod offer_row;
 
 use allod_api::{ChoiceJson, ComparedJson, WishJson, WishSentJson};
+use allod_messages::typed;
+use allod_protocol::model::value::Type;
 
-use crate::terminal::{arguments::ActionArgs, help_notes::HelpNotes};
+use crate::terminal::{arguments::ActionArgs, help_notes::HelpNotes, screen::lang};
 
 commands! {
     Intent(ActionArgs<intent::Action>) => intent::intent,
@@ -18,4 +19,15 @@ commands! {
             .example("allod intent add 'Cheaper electricity' --category energy --area FR");
     Offer(offer::OfferArgs) => offer::offer,
         HelpNotes::items::<ComparedJson>().with_option::<ChoiceJson>("accept");
+}
+
+/// Converts an amount as people type it, such as `1 234,50 EUR`. Anything else is left for the
+/// node to refuse.
+fn normalise_amount(text: &str) -> String {
+    if let Some((number, currency)) = text.trim().rsplit_once(' ')
+        && let Some(number) = typed::normalise(Type::Decimal, number, lang())
+    {
+        return format!("{number} {currency}");
+    }
+    text.to_owned()
 }

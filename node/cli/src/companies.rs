@@ -4,11 +4,11 @@
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    AddCompany, CNIL, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, DirectoryJson,
+    AddCompany, CNIL, CompanyJson, CorrectCompany, CorrectionJson, DirectoryJson,
     DiscoverCompanies, ID_PREFIX, KnownBy, ListCompanies, ListCorrections, ListImports,
     MergeCompany, NoteCompany, RemoveCompany, RenameCompany, Request, ResetCompany,
     SearchDirectory, ShowCompany, Text, UndoCorrection, Unsubscribe, UnsubscribeJson,
-    UnsubscribeState, UpdateDirectory, Who, data_categories,
+    UnsubscribeState, UpdateDirectory, Who,
 };
 use allod_client::imports::{
     files::{Content, file_name_of},
@@ -31,13 +31,13 @@ use crate::{
     terminal::{
         CliError, CliResult, Consent, ExplainError, PagingArgs, Row, Session,
         error::AtPath,
-        formatting::{describe_selector, format_utc_day, short_id},
+        formatting::{describe_selector, format_utc_day, mark_guess, short_id},
         help_notes::HelpNotes,
         response,
         row::print_table,
         screen::{
             end_if_json, eprint_line, eprint_message, labelled, locale, parse_or_print_json, print,
-            print_message, print_properties, translate,
+            print_message, print_notes, print_properties, translate,
         },
     },
 };
@@ -105,7 +105,8 @@ enum Action {
         who: String,
         #[arg(long, value_name = "C|own", required_unless_present = "contract")]
         category: Option<String>,
-        #[arg(long, value_name = "yes|no", value_parser = BoolishValueParser::new(), hide_possible_values = true)]
+        #[arg(long, value_name = "yes|no", value_parser = BoolishValueParser::new())]
+        #[arg(hide_possible_values = true)]
         contract: Option<bool>,
         #[arg(long, requires = "contract")]
         amount: Option<String>,
@@ -137,78 +138,21 @@ enum Action {
 
 async fn companies(session: &Session, args: CompaniesArgs) -> CliResult {
     let Some(action) = args.action else {
-        let empty = if args.has.is_some() {
+        let empty_id = if args.has.is_some() {
             "companies-nobody-has"
         } else {
             "companies-none"
         };
-        return session
-            .unpaged_listing(ListCompanies::new().has(args.has), &args.page)
-            .print(empty, row)
-            .await;
+        let pages = session.unpaged_listing(ListCompanies::new().has(args.has), &args.page);
+        return pages.print(empty_id, summary_row).await;
     };
 
-    let (request, done) = match action {
-        Action::Find { text } => return find(session, &text.join(" ")).await,
-        Action::Update { from } => return update(session, from).await,
-        Action::Discover { file } => return discover(session, &file).await,
-        Action::Unsubscribe { who, consent } => return unsubscribe(session, &who, consent).await,
-        Action::Remove { who } => {
-            let removed = session.call_or_print_json(RemoveCompany::new(who)).await?;
-            print_message(msg!("companies-removed", name = removed.who.company))?;
-            return say_how_to_undo(
-                removed
-                    .corrections
-                    .first()
-                    .filter(|one| one.what == CorrectionKind::NoCompany),
-            );
+    match action {
+        Action::Show { who } => {
+            let company = session.call_or_print_json(ShowCompany::new(who)).await?;
+            print_properties(&detail_row(&company))?;
+            print_warnings(&company)
         }
-        Action::Rename { who, name } => {
-            return correct(session, RenameCompany { who, name }, 1).await;
-        }
-        Action::Set {
-            who,
-            category,
-            contract,
-            amount,
-        } => {
-            let count = usize::from(category.is_some()) + usize::from(contract.is_some());
-            return correct(
-                session,
-                CorrectCompany {
-                    who,
-                    category,
-                    contract,
-                    amount,
-                },
-                count,
-            )
-            .await;
-        }
-        Action::Corrections => {
-            let pages = session.unpaged_listing(ListCorrections::new(), &args.page);
-            return pages.print("corrections-none", correction_row).await;
-        }
-        Action::Undo { id } => {
-            return session
-                .call_and_report(
-                    UndoCorrection { id },
-                    msg!("corrections-undone", count = 1_u64),
-                )
-                .await;
-        }
-        Action::Merge { who, into, consent } => (
-            confirm_merge(session, &who, &into, consent)
-                .await?
-                .to_call(),
-            Some("companies-merged"),
-        ),
-        Action::Reset { who } => {
-            return session
-                .call_and_report(ResetCompany { who }, "companies-apart")
-                .await;
-        }
-        Action::Show { who } => (ShowCompany::new(who).to_call(), None),
         Action::Add {
             name,
             email,
@@ -227,57 +171,104 @@ async fn companies(session: &Session, args: CompaniesArgs) -> CliResult {
                 contract_address,
                 number,
             };
-            (request.to_call(), Some("companies-added"))
+            change(session, request, "companies-added").await
         }
-        Action::Note { who, what, not } => (
-            NoteCompany::new(who, what).not(not).to_call(),
-            Some("companies-noted"),
-        ),
-    };
-    let company = session.call_or_print_json(request).await?;
-    let who = &company.who;
-    let facts = facts!(name = &who.company, who = &who.handle);
-    if let Some(done) = done {
-        print_message(msg!(done, ..facts))?;
+        Action::Note { who, what, not } => {
+            let request = NoteCompany::new(who, what).not(not);
+            change(session, request, "companies-noted").await
+        }
+        Action::Merge { who, into, consent } => {
+            let request = confirm_merge(session, &who, &into, consent).await?;
+            change(session, request, "companies-merged").await
+        }
+        Action::Remove { who } => {
+            let removed = session.call_or_print_json(RemoveCompany::new(who)).await?;
+            print_message(msg!("companies-removed", name = removed.who.company))
+        }
+        Action::Rename { who, name } => correct(session, RenameCompany { who, name }, 1).await,
+        Action::Set {
+            who,
+            category,
+            contract,
+            amount,
+        } => {
+            let count = usize::from(category.is_some()) + usize::from(contract.is_some());
+            let request = CorrectCompany {
+                who,
+                category,
+                contract,
+                amount,
+            };
+            correct(session, request, count).await
+        }
+        Action::Reset { who } => {
+            let request = ResetCompany { who };
+            session.call_and_report(request, "companies-apart").await
+        }
+        Action::Corrections => {
+            let pages = session.unpaged_listing(ListCorrections::new(), &args.page);
+            pages.print("corrections-none", correction_row).await
+        }
+        Action::Undo { id } => {
+            let success = msg!("corrections-undone", count = 1_u64);
+            session
+                .call_and_report(UndoCorrection { id }, success)
+                .await
+        }
+        Action::Find { text } => find(session, &text.join(" ")).await,
+        Action::Update { from } => update(session, from).await,
+        Action::Discover { file } => discover(session, &file).await,
+        Action::Unsubscribe { who, consent } => unsubscribe(session, &who, consent).await,
     }
-
-    show(&company)?;
-    if let Some(other) = company.namesakes.first() {
-        print_message(msg!("companies-namesake", other, ..facts))?;
-    }
-    if who.needs_country {
-        print_message(msg!("companies-next-country", ..facts))?;
-    }
-
-    let next = if who.peer.is_some() || who.is_confirmed() {
-        "companies-next-ask"
-    } else {
-        how_to_address(who)
-    };
-    print_message(msg!(next, claims = who.claimed_by(), ..facts))
 }
 
-/// Corrects a company, and prints its newest `count` corrections. A peer is renamed without one.
+/// Sends a request that changes a company. Prints the message `success`, and the warnings that the
+/// company has afterwards.
+async fn change(
+    session: &Session,
+    request: impl Request<Answer = CompanyJson>,
+    success: &'static str,
+) -> CliResult {
+    let company = session.call_or_print_json(request).await?;
+    print_message(msg!(success, name = &company.who.company))?;
+    print_warnings(&company)
+}
+
+/// Warns if another entry has the same name, or if the recipient of letters is in doubt.
+fn print_warnings(company: &CompanyJson) -> CliResult {
+    let who = &company.who;
+    let lacks_recipient = who.peer.is_none() && !who.is_confirmed();
+    let has_candidate = who.guessed || !who.claims.is_empty();
+    let notes = [
+        ("companies-namesake", !company.namesakes.is_empty()),
+        ("companies-next-country", who.needs_country),
+        (address_hint_id(who), lacks_recipient && has_candidate),
+    ];
+    let facts = facts!(
+        name = &who.company,
+        who = &who.handle,
+        other = company.namesakes.first().map_or("", String::as_str),
+        claims = who.claimed_by()
+    );
+    print_notes(&notes, &facts)
+}
+
+/// Corrects a company, and prints its newest `count` corrections.
 async fn correct(
     session: &Session,
     request: impl Request<Answer = CompanyJson>,
     count: usize,
 ) -> CliResult {
     let company = session.call_or_print_json(request).await?;
+    // A peer is renamed without a correction.
     if !company.who.id.starts_with(ID_PREFIX) {
-        return show(&company);
+        return print_message(msg!("companies-changed", name = &company.who.company));
     }
+
     for correction in company.corrections.iter().take(count).rev() {
         print(&correction_text(correction))?;
-        say_how_to_undo(Some(correction))?;
     }
     Ok(())
-}
-
-fn say_how_to_undo(correction: Option<&CorrectionJson>) -> CliResult {
-    correction.map_or(Ok(()), |one| {
-        print_message(msg!("corrections-next-undo", id = &one.correction))
-    })
 }
 
 fn correction_text(correction: &CorrectionJson) -> String {
@@ -299,17 +290,20 @@ pub fn say_how_to_address(who: &Who) {
         eprint_message(msg!("companies-next-country", ..facts));
     }
     eprint_message(msg!(
-        how_to_address(who),
+        address_hint_id(who),
         claims = who.claimed_by(),
         ..facts
     ));
 }
 
-fn how_to_address(who: &Who) -> &'static str {
-    match who.claims.is_empty() {
-        _ if who.guessed => "companies-next-check",
-        true => "companies-next-address",
-        false => "companies-next-choose",
+/// The message that says how to give a company's letters a confirmed recipient.
+fn address_hint_id(who: &Who) -> &'static str {
+    if who.guessed {
+        "companies-next-check"
+    } else if who.claims.is_empty() {
+        "companies-next-address"
+    } else {
+        "companies-next-choose"
     }
 }
 
@@ -326,13 +320,13 @@ async fn confirm_merge(
     let request = MergeCompany::new(&who.who.id, &into.who.id).dry_run(true);
     let merged = session.call(&request).await?;
     if consent.has_human_reader() {
-        for one in [&who, &into] {
-            let known = [evidence(one)].into_iter().chain(senders(one)).join(", ");
-            eprint_line(&format!("  {} ({known})", plain(&one.who.company)));
+        for company in [&who, &into] {
+            let sources = [evidence(company), senders(company)].concat().join(", ");
+            eprint_line(&format!("  {} ({sources})", plain(&company.who.company)));
         }
-        merge_consequences(&merged.who)
-            .into_iter()
-            .for_each(eprint_message);
+        for consequence in merge_consequences(&merged.who) {
+            eprint_message(consequence);
+        }
         for peer in &merged.peers {
             eprint_line(&labelled(
                 plain(peer),
@@ -382,78 +376,39 @@ async fn unsubscribe(session: &Session, who: &str, consent: Consent) -> CliResul
     }
 }
 
-/// Returns a summary such as "58 mails, 61 payments".
-fn evidence(company: &CompanyJson) -> String {
-    let each = company
-        .counts()
-        .into_iter()
-        .map(|(id, count)| translate(msg!(id, count)));
-    let others = company
-        .known_by
-        .iter()
-        .filter(|way| matches!(way.known(), Some(KnownBy::Typed | KnownBy::Peer)));
-    each.chain(others.map(|way| translate(format!("companies-by-{way}"))))
-        .join(", ")
-}
-
-fn row(company: &CompanyJson) -> Row {
-    let holds = |sure| {
-        let mut names =
-            company
-                .holds
-                .iter()
-                .filter(|hold| hold.sure == sure)
-                .map(|hold| match &hold.what {
-                    what if data_categories::category_names().any(|known| known == what) => {
-                        translate(format!("companies-your-{what}"))
-                    }
-                    what => plain(&describe_selector(what)),
-                });
-        names.join(", ")
-    };
-    let name = match &company.who {
-        who if who.handle == who.company => plain(&who.company),
-        who => format!("{} ({})", plain(&who.company), short_id(&who.handle)),
-    };
+fn summary_row(company: &CompanyJson) -> Row {
+    let who = &company.who;
+    let mut has = Vec::new();
+    let mut may_have = Vec::new();
+    for hold in &company.holds {
+        let list = if hold.sure { &mut has } else { &mut may_have };
+        list.push(describe_held_data(&hold.what));
+    }
 
     row! {
-        "companies-company" => name,
-        "companies-has" => holds(true),
-        "companies-may-have" => holds(false),
+        "companies-company" => who.company,
+        // Commands take the name, unless several entries share it.
+        "corrections-id" => (who.handle != who.company).then(|| short_id(&who.handle)),
+        "companies-has" => has,
+        "companies-may-have" => may_have,
         "companies-known-by" => evidence(company),
         "companies-first" => format_utc_day(&company.first),
         "companies-last" => format_utc_day(&company.last),
     }
 }
 
-fn senders(company: &CompanyJson) -> impl Iterator<Item = String> {
-    company.mail.iter().map(|mail| plain(&mail.sender))
-}
-
-fn one_line(text: &Option<String>) -> String {
-    text.as_text().replace('\n', ", ")
-}
-
-fn show(company: &CompanyJson) -> CliResult {
+fn detail_row(company: &CompanyJson) -> Row {
     let who = &company.who;
+    let guess = &company.guess;
+    let category = guess.category.as_deref();
+    let category = category.map(|category| category_name(locale(), category));
 
-    let mut lines = row(company);
-    lines.extend(company.guess.category.as_deref().map(|category| {
-        let name = category_name(locale(), category);
-        let guess = translate(msg!("corrections-guess", category = &name));
-        (
-            "corrections-category",
-            if company.guess.category_guessed {
-                guess
-            } else {
-                name
-            },
-        )
-    }));
-    lines.extend(row! {
+    let mut properties = summary_row(company);
+    properties.extend(row! {
+        "corrections-category" => category.map(|name| mark_guess(name, guess.category_guessed)),
         "companies-merged-from" => company.merged,
         "companies-connected-as" => company.peers,
-        "companies-writes-from" => senders(company).join(", "),
+        "companies-writes-from" => senders(company),
         "companies-legal-name" => one_line(&who.legal_name),
         "companies-thing-email" => one_line(&who.email),
         "companies-thing-address" => one_line(&who.address),
@@ -463,9 +418,52 @@ fn show(company: &CompanyJson) -> CliResult {
         "companies-number" => one_line(&who.number),
         "companies-requests" => (company.requests > 0).then_some(company.requests),
     });
-    print_properties(&lines)
+    properties
 }
 
+/// Describes what a company holds: a category of data, a selector, or the person's own words.
+fn describe_held_data(what: &str) -> String {
+    match what {
+        "name" => translate("companies-your-name"),
+        "email" => translate("companies-your-email"),
+        "phone" => translate("companies-your-phone"),
+        "address" => translate("companies-your-address"),
+        "birthday" => translate("companies-your-birthday"),
+        "bank_account" => translate("companies-your-bank_account"),
+        _ => describe_selector(what),
+    }
+}
+
+/// How Allod knows of a company, such as "58 emails" and "61 payments".
+fn evidence(company: &CompanyJson) -> Vec<String> {
+    let mut sources = Vec::new();
+    for (id, count) in company.counts() {
+        sources.push(translate(msg!(id, count)));
+    }
+    for source in &company.known_by {
+        match source.known() {
+            Some(KnownBy::Typed) => sources.push(translate("companies-by-typed")),
+            Some(KnownBy::Peer) => sources.push(translate("companies-by-peer")),
+            _ => {}
+        }
+    }
+    sources
+}
+
+fn senders(company: &CompanyJson) -> Vec<String> {
+    company
+        .mail
+        .iter()
+        .map(|mail| plain(&mail.sender))
+        .collect()
+}
+
+/// Joins the lines of an address with commas. A missing text is empty.
+fn one_line(text: &Option<String>) -> String {
+    text.as_text().replace('\n', ", ")
+}
+
+/// Searches the public list of companies.
 async fn find(session: &Session, text: &str) -> CliResult {
     let answer = session.call_raw(SearchDirectory::new().q(text)).await?;
     let list: DirectoryJson = response::parse(&answer)?;
@@ -474,9 +472,9 @@ async fn find(session: &Session, text: &str) -> CliResult {
     }
 
     end_if_json(&answer)?;
-    let Some(first) = list.items.first() else {
+    if list.items.is_empty() {
         return print_message(msg!("companies-not-listed", name = text));
-    };
+    }
 
     print_table(&list.items, |listed| {
         row! {
@@ -487,21 +485,18 @@ async fn find(session: &Session, text: &str) -> CliResult {
         }
     })?;
 
-    if list.found > list.items.len() {
-        print_message(msg!(
-            "import-and-more",
-            count = list.found - list.items.len()
-        ))?;
-    }
-    print_message(msg!("companies-next-add", name = &first.company))
+    let count = list.found.saturating_sub(list.items.len());
+    print_notes(&[("import-and-more", count > 0)], &facts!(count))
 }
 
+/// Loads the public list of companies.
 async fn update(session: &Session, mut from: Option<String>) -> CliResult {
-    if let Some(file) = from
-        .as_deref()
-        .filter(|from| !from.contains("://") && *from != CNIL)
-        .map(Path::new)
+    // The node has another working directory, so it gets a file's absolute path.
+    if let Some(source) = &from
+        && !source.contains("://")
+        && source != CNIL
     {
+        let file = Path::new(source);
         from = Some(canonical(file).at_path(file)?.display().to_string());
     }
 
@@ -513,29 +508,14 @@ async fn update(session: &Session, mut from: Option<String>) -> CliResult {
     ))
 }
 
+/// Finds companies in the given mail files and in the stored payments, and lists the new ones.
 async fn discover(session: &Session, paths: &[PathBuf]) -> CliResult {
-    let mut survey = Survey::default();
     // Fail on a stopped or locked node before reading gigabytes of mail.
     session.call_raw(ListImports::new().limit(1)).await?;
-    for path in paths {
-        std::fs::metadata(path).at_path(path)?;
-    }
-
-    let mut files = FileQueue::new(paths);
-    while let Some(file) = files.next().await? {
-        match file.content {
-            Content::Mail(mail) => survey.add(mail),
-            Content::Stopped(why) => {
-                return Err(Failure::from_stopped_reader(why, &file.name).into());
-            }
-            _ if file.is_named => return Err(no_mail(&file.name)),
-            _ => {}
-        }
-    }
-
+    let survey = survey_mail(paths).await?;
     if let Some(name) = paths.first().map(|path| file_name_of(path)) {
         if survey.mails == 0 {
-            return Err(no_mail(&name));
+            return Err(no_mail_error(&name));
         }
         send_survey(&session.client, &name, &survey, None, false)
             .await
@@ -544,29 +524,40 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> CliResult {
 
     let mut answer = session.call_raw(DiscoverCompanies::new()).await?;
     let all: Vec<CompanyJson> = response::parse_items(&answer)?;
-    let count = all.len();
-    let new = all
-        .into_iter()
-        .filter(|one| one.new == Some(true))
-        .collect_vec();
+    let new = all.iter().filter(|it| it.new == Some(true)).collect_vec();
     answer["mails"] = survey.mails.into();
     answer["new"] = new.len().into();
     end_if_json(&answer)?;
-    print_table(&new, row)?;
-    if survey.mails > 0 {
-        print_message(msg!("companies-mail-read", count = survey.mails))?;
-    }
-    if count > 0 {
-        print_message(msg!("companies-discovered", count, new = new.len()))?;
+    if all.is_empty() {
+        return print_message("companies-none");
     }
 
-    print_message(if count == 0 {
-        "companies-none"
-    } else {
-        "companies-next-list"
-    })
+    let summary = msg!("companies-discovered", count = all.len(), new = new.len());
+    print_table(new, summary_row)?;
+    print_message(summary)
 }
 
-fn no_mail(name: &str) -> CliError {
+/// Counts the mails in these files and folders by sender.
+async fn survey_mail(paths: &[PathBuf]) -> CliResult<Survey> {
+    for path in paths {
+        std::fs::metadata(path).at_path(path)?;
+    }
+
+    let mut survey = Survey::default();
+    let mut files = FileQueue::new(paths);
+    while let Some(file) = files.next().await? {
+        match file.content {
+            Content::Mail(mail) => survey.add(mail),
+            Content::Stopped(why) => {
+                return Err(Failure::from_stopped_reader(why, &file.name).into());
+            }
+            _ if file.is_named => return Err(no_mail_error(&file.name)),
+            _ => {}
+        }
+    }
+    Ok(survey)
+}
+
+fn no_mail_error(name: &str) -> CliError {
     CliError::failed(Code::Invalid, msg!("companies-no-mail", name))
 }

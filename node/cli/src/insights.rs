@@ -4,19 +4,17 @@ use std::num::NonZeroUsize;
 
 use allod_api::{
     AVERAGED, ContractJson, FoundJson, IN_BED, ImportedJson, Items, LEFT_OUT, ListContracts,
-    RunQuery, Search, ShowInsights, SumJson, SumPeriod, Text, UndoneJson, value_text,
+    MeterJson, RunQuery, Search, ShowInsights, SumJson, SumPeriod, Text, UndoneJson, value_text,
 };
 use allod_finance::{CARD, sums::INCOME};
 use allod_messages::{
     insights::{
         figures::{
-            Series, comparison, format_month, format_quantity, full_name, group_name,
-            late_debit_warning, months_before, next_payment_text, parse_day, parse_number, price,
-            share,
+            Series, format_quantity, full_name, group_name, late_debit_warning, parse_day,
+            parse_number, share,
         },
-        found::{ContractSummary, NAMED_MAX},
+        found::ContractSummary,
     },
-    plain,
     record_text::record_summary,
 };
 use clap::Args;
@@ -28,15 +26,15 @@ use serde_json::Value;
 use crate::{
     imports::{self, batch::ImportArgs},
     terminal::{
-        CliError, CliResult, PagingArgs, Session, Table,
+        CliError, CliResult, PagingArgs, Row, Session, Table,
         arguments::{SinceArg, UntilArg, parse_period},
-        formatting::fit_cell,
+        formatting::{fit_cell, format_money},
         help_notes::HelpNotes,
         response,
-        row::tabulate,
+        row::{print_table, tabulate},
         screen::{
             is_accessible, is_json, locale, print, print_json_or_message, print_message,
-            print_next_page_hint, render_table, show_table, translate,
+            print_next_page_hint, print_notes, render_table, show_table, translate,
         },
     },
 };
@@ -56,7 +54,7 @@ commands! {
 }
 
 /// The default number of search results.
-const FOUND_SHOWN: u32 = 50;
+const SEARCH_LIMIT: u32 = 50;
 
 /// Characters of the longest bar.
 const BAR_WIDTH: usize = 30;
@@ -95,7 +93,7 @@ async fn search(session: &Session, args: SearchArgs) -> CliResult {
         "search-nothing"
     };
     let page = PagingArgs {
-        limit: args.page.limit.or(Some(FOUND_SHOWN)),
+        limit: args.page.limit.or(Some(SEARCH_LIMIT)),
         ..args.page
     };
     let request = Search::new(args.text.join(" "))
@@ -163,390 +161,234 @@ pub struct InsightsArgs {
     page: PagingArgs,
 }
 
+/// What `insights` adds up.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Topic {
+    Spending,
+    Income,
+    /// Payments that do not count as spending.
+    LeftOut,
+    /// Meter readings or health figures.
+    Readings,
+    /// Payments to one company.
+    Company,
+}
+
+impl Topic {
+    /// Any name that is not a keyword is taken as a company's.
+    fn from_name(name: &str) -> Self {
+        match name {
+            "spend" => Self::Spending,
+            INCOME => Self::Income,
+            LEFT_OUT => Self::LeftOut,
+            "energy" | "steps" => Self::Readings,
+            _ if AVERAGED.contains(&name) => Self::Readings,
+            _ => Self::Company,
+        }
+    }
+}
+
 async fn insights(session: &Session, args: InsightsArgs) -> CliResult {
     let what = args.what.as_deref().unwrap_or("spend");
-    let is_whole = args.since.since.is_none() && args.until.until.is_none();
+    let is_all_time = args.since.since.is_none() && args.until.until.is_none();
     if what == "renews" {
-        if !is_whole || args.by.is_some() {
+        if !is_all_time || args.by.is_some() {
             return Err(CliError::usage("insights-renews-no-period"));
         }
-        return contracts(session, &args.page).await;
+        let pages = session.unpaged_listing(ListContracts::new(), &args.page);
+        return pages.print("insights-none-renews", contract_row).await;
     }
 
-    let is_spending = what == "spend";
-    let is_health = what == "steps" || AVERAGED.contains(&what);
-    let is_measured = is_health || what == "energy";
-    let is_monthly = is_measured || matches!(what, "spend" | INCOME | LEFT_OUT);
-    let by = args.by.unwrap_or(if is_monthly {
-        SumPeriod::Month
-    } else {
-        SumPeriod::Year
+    let topic = Topic::from_name(what);
+    let by = args.by.unwrap_or(match topic {
+        Topic::Company => SumPeriod::Year,
+        _ => SumPeriod::Month,
     });
+    let empty_id = if is_all_time && args.page.after.is_none() {
+        "insights-none"
+    } else {
+        "insights-none-then"
+    };
     let period = parse_period(&args.since, &args.until)?;
     let mut pages = session.unpaged_listing(period.list_sums().by(by).of(what), &args.page);
-    let sums = pages.fetch_or_print_json().await?;
-
-    let beside = async |of: &str| match what {
-        "spend" => session
-            .call(period.list_sums().by(by).of(of))
-            .await
-            .map(|sums| sums.items),
-        _ => Ok(Vec::new()),
-    };
-    let left_out = beside(LEFT_OUT).await?;
-    let income = beside(INCOME).await?;
-
-    if sums.is_empty() && left_out.is_empty() && income.is_empty() {
-        let id = if is_whole && args.page.after.is_none() {
-            what
-        } else {
-            "then"
-        };
-        return print_message(format!("insights-none-{id}"));
-    }
-
-    let charts = Charts { by };
+    let sums = pages.fetch_nonempty_or_end(empty_id).await?;
     let overview = session.call(ShowInsights::new()).await?;
-    let mut parts = Vec::new();
-    if is_measured {
-        for series in Series::by_group(&sums) {
-            parts.push(charts.used(&series));
-            let meter = overview
-                .meters
-                .iter()
-                .find(|meter| meter.group == series.group && meter.unit == series.unit);
-            if is_whole
-                && let Some(meter) = meter
-                && let Some((title, line)) = comparison(locale(), meter)
-            {
-                parts.push(format!("{title}.\n{line}"));
-            }
-        }
 
-        if sums.iter().any(|sum| sum.group == IN_BED) {
-            parts.push(translate("insights-in-bed-only"));
-        }
-        if is_health {
-            parts.push(translate(format!("insights-how-{what}")));
-        }
-        if AVERAGED.contains(&what) && by != SumPeriod::Day {
-            parts.push(translate("insights-health-means"));
-        }
-    } else if what == LEFT_OUT {
-        parts.extend(charts.left_out(&sums, true));
-    } else if what == INCOME {
-        parts.extend(
-            Series::by_unit(&sums)
-                .iter()
-                .map(|series| charts.earned(series)),
-        );
-    } else {
-        let group = if is_spending {
-            "insights-column-category"
-        } else {
-            "insights-column-company"
-        };
-        parts.extend(
-            Series::by_unit(&sums)
-                .iter()
-                .map(|series| charts.spent(series, group)),
-        );
-
-        if is_spending {
-            parts.push(translate(if sums.is_empty() {
-                "insights-nothing-spent"
-            } else {
-                "insights-guessed"
-            }));
-            if sums.iter().any(|sum| sum.group == CARD) {
-                parts.push(translate("insights-card"));
-            }
-
-            parts.extend(Series::by_unit(&income).iter().map(total_income));
-            parts.extend(charts.left_out(&left_out, false));
-            parts.push(translate("insights-next-payments"));
-        }
+    let mut tables = charts(topic, &sums, by);
+    if topic == Topic::Readings && is_all_time {
+        tables.push(comparison_table(&overview.meters, &sums));
     }
+    tables.retain(|table| !table.is_empty());
+    print(&tables.into_iter().map(render_table).join("\n\n"))?;
 
-    if overview.skipped > 0 {
-        parts.push(translate(msg!(
-            "insights-skipped",
-            count = overview.skipped
-        )));
-    }
-
-    print(&parts.join("\n\n"))?;
+    print_caveats(what, &sums, by, overview.skipped)?;
     print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
-struct Charts {
-    by: SumPeriod,
-}
+/// Prints where the sums are guessed or incomplete. `skipped` counts the records that are in no
+/// sum.
+fn print_caveats(what: &str, sums: &[SumJson], by: SumPeriod, skipped: u64) -> CliResult {
+    let topic = Topic::from_name(what);
+    let has_group = |group: &str| sums.iter().any(|sum| sum.group == group);
+    let lacks_currency = topic != Topic::Readings && sums.iter().any(|sum| sum.unit.is_empty());
+    let is_averaged = AVERAGED.contains(&what) && by != SumPeriod::Day;
 
-impl Charts {
-    fn period(&self, first: Date) -> String {
-        match self.by {
-            SumPeriod::Day => first.to_string(),
-            SumPeriod::Month => format_month(locale(), first),
-            SumPeriod::Year | SumPeriod::Whole => first.year().to_string(),
-        }
-    }
-
-    fn period_title(&self) -> String {
-        format!("insights-column-{}", self.by.word())
-    }
-
-    fn spent(&self, series: &Series<'_>, group_title: &str) -> String {
-        let amount = locale().money(series.total().abs(), series.unit);
-        let said = if series.total() < Decimal::ZERO {
-            "insights-total-back"
-        } else {
-            "insights-total"
-        };
-        let mut title = locale().text(msg!(said, amount, count = series.count()));
-        if series.unit.is_empty() {
-            title = format!("{title} {}", translate("insights-no-currency"));
-        }
-
-        let spent = translate("insights-column-spent");
-        let chart = self.money_bars(series, &spent, group_title, |group| {
-            group_name(locale(), group)
-        });
-        format!("{title}\n\n{chart}")
-    }
-
-    /// Renders amounts of money by period, and then by group.
-    fn money_bars(
-        &self,
-        series: &Series<'_>,
-        amounts: &str,
-        group_title: &str,
-        name: impl Fn(&str) -> String,
-    ) -> String {
-        let written = |amount| locale().money(amount, series.unit);
-        let periods = series
-            .periods()
-            .into_iter()
-            .map(|(first, sum)| (self.period(first), sum, None));
-        let groups = series
-            .groups(Date::MIN)
-            .into_iter()
-            .map(|(group, sum)| (name(group), sum, None));
-        let periods = bars(&self.period_title(), amounts, periods.collect(), &written);
-        [
-            periods,
-            bars(group_title, amounts, groups.collect(), &written),
-        ]
-        .join("\n\n")
-    }
-
-    /// Renders income by period and by who paid it.
-    fn earned(&self, series: &Series<'_>) -> String {
-        let name = |payer: &str| {
-            if payer.is_empty() {
-                "-".to_owned()
-            } else {
-                plain(payer)
-            }
-        };
-        let title = translate("insights-group-income");
-        [
-            total_income(series),
-            self.money_bars(series, &title, "insights-column-payer", name),
-        ]
-        .join("\n\n")
-    }
-
-    /// Renders the payments that are not spending, by reason and optionally by period, with a note
-    /// that this is a guess.
-    fn left_out(&self, sums: &[SumJson], by_period: bool) -> Vec<String> {
-        let mut rows = Vec::new();
-        for series in Series::by_group(sums) {
-            let why = group_name(locale(), series.group);
-            let row =
-                |period, amount| vec![why.clone(), period, locale().money(amount, series.unit)];
-            match by_period {
-                true => rows.extend(
-                    series
-                        .periods()
-                        .into_iter()
-                        .map(|(first, sum)| row(self.period(first), sum)),
-                ),
-                false => rows.push(row(String::new(), series.total())),
-            }
-        }
-
-        if rows.is_empty() {
-            return Vec::new();
-        }
-
-        let titles = [
-            "insights-left-out",
-            &self.period_title(),
-            "insights-column-sum",
-        ]
-        .map(translate);
-        vec![
-            render_table(Table::new(titles.to_vec(), rows)),
-            translate("insights-left-out-guessed"),
-        ]
-    }
-
-    fn used(&self, series: &Series<'_>) -> String {
-        let periods = series.periods();
-        let before = |first| {
-            if self.by == SumPeriod::Year {
-                return None;
-            }
-            periods.get(&months_before(first, 12)).copied()
-        };
-        let rows = periods
-            .iter()
-            .map(|(first, sum)| (self.period(*first), *sum, before(*first)))
-            .collect();
-        let written = |amount| format_quantity(locale(), amount, series.unit);
-
-        bars(
-            &self.period_title(),
-            &group_name(locale(), series.group),
-            rows,
-            &written,
-        )
-    }
-}
-
-fn total_income(series: &Series<'_>) -> String {
-    let amount = locale().money(series.total(), series.unit);
-    locale().text(msg!(
-        "insights-total-income",
-        amount,
-        count = series.count()
-    ))
-}
-
-/// Rows of a name, an amount and the amount of a year before. A screen reader gets no bars.
-fn bars(
-    names: &str,
-    amounts: &str,
-    rows: Vec<(String, Decimal, Option<Decimal>)>,
-    written: &dyn Fn(Decimal) -> String,
-) -> String {
-    let most = rows
-        .iter()
-        .map(|(_, amount, _)| *amount)
-        .fold(Decimal::ZERO, Decimal::max);
-    let widest = rows
-        .iter()
-        .map(|(_, amount, _)| written(*amount).chars().count())
-        .max()
-        .unwrap_or(0);
-    let (width, steps) = if is_accessible() {
-        (0, 0)
-    } else {
-        (widest, BAR_WIDTH)
-    };
-    let aligned = |amount| format!("{:>width$}", written(amount));
-
-    let cells = rows.into_iter().map(|(name, amount, before)| {
-        vec![
-            name,
-            aligned(amount),
-            before.map(aligned).unwrap_or_default(),
-            "▇".repeat(share(amount, most, steps)),
-        ]
-    });
-
-    let titles = vec![
-        translate(names),
-        amounts.to_owned(),
-        translate("insights-column-before"),
-        String::new(),
+    let notes = [
+        ("insights-spending-guessed", topic == Topic::Spending),
+        ("insights-card", topic == Topic::Spending && has_group(CARD)),
+        ("insights-left-out-guessed", topic == Topic::LeftOut),
+        ("insights-no-currency", lacks_currency),
+        ("insights-in-bed-only", has_group(IN_BED)),
+        ("insights-how-steps", what == "steps"),
+        ("insights-how-sleep", what == "sleep"),
+        ("insights-how-weight", what == "weight"),
+        ("insights-how-pulse", what == "pulse"),
+        ("insights-health-means", is_averaged),
+        ("insights-skipped", skipped > 0),
     ];
-    render_table(Table::new(titles, cells.collect()))
+    print_notes(&notes, &facts!(count = skipped))
 }
 
-async fn contracts(session: &Session, page: &PagingArgs) -> CliResult {
-    session
-        .unpaged_listing(ListContracts::new(), page)
-        .print("insights-none-renews", |contract| {
-            let rise =
-                contract
-                    .before
-                    .as_ref()
-                    .zip(contract.since.as_ref())
-                    .map(|(before, since)| {
-                        let before = locale().money(parse_number(before), &contract.unit);
-                        locale().text(msg!(
-                            "insights-rose",
-                            before,
-                            day = locale().date_text(parse_day(since))
-                        ))
-                    });
+/// Builds a chart by period for each currency or meter, and for money also one by group.
+fn charts(topic: Topic, sums: &[SumJson], by: SumPeriod) -> Vec<Table> {
+    let group_column = match topic {
+        Topic::Spending => "insights-column-category",
+        Topic::Income => "insights-column-payer",
+        Topic::Company => "insights-column-company",
+        Topic::LeftOut | Topic::Readings => {
+            let series = Series::by_group(sums);
+            return series
+                .iter()
+                .map(|it| period_chart(topic, it, by))
+                .collect();
+        }
+    };
 
-            let ended = contract
-                .cancelled
-                .as_ref()
-                .map(|one| {
-                    late_debit_warning(locale(), one)
-                        .unwrap_or_else(|| locale().text("insights-cancelled-short"))
-                })
-                .or_else(|| {
-                    contract
-                        .switched
-                        .then(|| locale().text("contracts-switched-short"))
-                });
-
-            row! {
-                "insights-column-company" => full_name(locale(), contract),
-                "insights-column-price" => price(locale(), contract),
-                "insights-column-next" => ended.unwrap_or_else(|| next_payment_text(locale(), contract)),
-                "insights-column-rose" => rise,
-            }
-        })
-        .await
+    let mut tables = Vec::new();
+    for series in Series::by_unit(sums) {
+        tables.push(period_chart(topic, &series, by));
+        tables.push(group_chart(group_column, &series));
+    }
+    tables
 }
 
-/// Handles `import`, which answers with the contracts. It is here because the figures stand above
-/// the imports.
+fn period_chart(topic: Topic, series: &Series<'_>, by: SumPeriod) -> Table {
+    let (period_column, pattern) = match by {
+        SumPeriod::Day => ("insights-column-day", "%Y-%m-%d"),
+        SumPeriod::Month => ("insights-column-month", "%Y-%m"),
+        SumPeriod::Year | SumPeriod::Whole => ("insights-column-year", "%Y"),
+    };
+    let periods = series.periods();
+    let largest = periods.values().copied().max().unwrap_or_default();
+
+    tabulate(periods, |(start, sum)| {
+        let amount = match topic {
+            Topic::Readings => format_quantity(locale(), sum, series.unit),
+            _ => locale().money(sum, series.unit),
+        };
+        row! {
+            period_column => start.strftime(pattern).to_string(),
+            "column-what" => group_name(locale(), series.group),
+            "column-total" => amount,
+            "column-chart" => bar(sum, largest),
+        }
+    })
+}
+
+/// A chart of money by category, payer or payee, which ends with the total.
+fn group_chart(group_column: &'static str, series: &Series<'_>) -> Table {
+    let groups = series.groups(Date::MIN);
+    let largest = groups.first().map(|(_, sum)| *sum).unwrap_or_default();
+
+    let mut lines = Vec::new();
+    for (group, sum) in groups {
+        let name = if group.is_empty() { "-" } else { group };
+        lines.push((group_name(locale(), name), sum, bar(sum, largest)));
+    }
+    lines.push((translate("column-total"), series.total(), String::new()));
+
+    tabulate(lines, |(name, sum, bar)| {
+        row! {
+            group_column => name,
+            "column-amount" => locale().money(sum, series.unit),
+            "column-chart" => bar,
+        }
+    })
+}
+
+/// Compares the last year of each meter in `sums` with the year before, over the days that have
+/// readings in both.
+fn comparison_table(meters: &[MeterJson], sums: &[SumJson]) -> Table {
+    let is_comparable = |meter: &&MeterJson| {
+        let is_same = |sum: &SumJson| sum.group == meter.group && sum.unit == meter.unit;
+        sums.iter().any(is_same) && parse_number(&meter.before) > Decimal::ZERO
+    };
+
+    tabulate(meters.iter().filter(is_comparable), |meter| {
+        let value = parse_number(&meter.value);
+        let before = parse_number(&meter.before);
+        let percent = share((value - before).abs(), before, 100);
+        let sign = if value < before { '\u{2212}' } else { '+' };
+        row! {
+            "insights-column-year" => parse_day(&meter.last).year().to_string(),
+            "column-what" => group_name(locale(), &meter.group),
+            "column-total" => format_quantity(locale(), value, &meter.unit),
+            "column-year-before" => format_quantity(locale(), before, &meter.unit),
+            "column-change" => format!("{sign}{percent}%"),
+            "column-days-compared" => meter.days,
+        }
+    })
+}
+
+/// Draws `amount` on a scale that ends at `largest`. A screen reader gets no bars.
+fn bar(amount: Decimal, largest: Decimal) -> String {
+    if is_accessible() || amount <= Decimal::ZERO {
+        return String::new();
+    }
+    "▇".repeat(share(amount, largest, BAR_WIDTH))
+}
+
+fn contract_row(contract: &ContractJson) -> Row {
+    let money = |amount: &String| format_money(amount, &contract.unit);
+    row! {
+        "insights-column-company" => full_name(locale(), contract),
+        "column-amount" => money(&contract.value),
+        "column-per-year" => usize::from(contract.per_year),
+        "insights-column-next" => contract.is_running().then_some(&contract.to),
+        "insights-column-rose" => contract.since,
+        "column-former-price" => contract.before.as_ref().map(money),
+        "documents-label-state" => contract_status(contract),
+    }
+}
+
+/// How a contract has ended, or a warning if it was charged after its cancellation.
+fn contract_status(contract: &ContractJson) -> Option<String> {
+    match &contract.cancelled {
+        Some(cancelled) => late_debit_warning(locale(), cancelled)
+            .or_else(|| Some(translate("insights-cancelled-short"))),
+        None if contract.switched => Some(translate("contracts-switched-short")),
+        None => None,
+    }
+}
+
+/// Handles `import`, which ends by listing the contracts. It is here so that `imports` does not
+/// depend on this module.
 async fn import(session: &Session, args: ImportArgs) -> CliResult {
-    imports::import(session, args, show_contracts(session)).await
+    imports::import(session, args, print_running_contracts(session)).await
 }
 
-/// Prints the contracts that the payments show. The import is done, so it must not fail for want of
-/// them.
-async fn show_contracts(session: &Session) -> CliResult {
+/// Prints the contracts that the payments show. The import is done, so it must not fail if they
+/// can't be fetched.
+async fn print_running_contracts(session: &Session) -> CliResult {
     let Ok(contracts) = session.call(ListContracts::new()).await else {
         return Ok(());
     };
-    ContractSummary::new(locale(), &contracts.items)
-        .map_or(Ok(()), |found| print(&found_text(&found)))
-}
+    let Some(summary) = ContractSummary::new(locale(), &contracts.items) else {
+        return Ok(());
+    };
 
-/// Summarises the contracts of an import.
-fn found_text(found: &ContractSummary) -> String {
-    let table = tabulate(found.contracts.iter().take(NAMED_MAX), |contract| {
-        row! {
-            "insights-column-company" => full_name(locale(), contract),
-            "insights-column-price" => price(locale(), contract),
-        }
-    });
-    let mut lines = vec![
-        String::new(),
-        format!("{}.", found.title()),
-        render_table(table),
-    ];
-    lines.extend(found.unnamed_text());
-    for (contract, why) in found.price_rises() {
-        lines.push(format!(
-            "{}. {why}",
-            locale().text(msg!(
-                "insights-dearer",
-                name = full_name(locale(), contract)
-            ))
-        ));
-    }
-
-    lines.push(translate("insights-found-next"));
-    lines.join("\n")
+    print(&format!("\n{}.", summary.title()))?;
+    print_table(summary.contracts, contract_row)?;
+    print_message("insights-found-guessed")
 }

@@ -1,25 +1,28 @@
-//! The command `payments`.
+//! The command `payments`, which lists the payments behind a figure of `insights`.
 
 use allod_api::{PaymentJson, PaymentsTotalJson};
 use allod_finance::sums::categories;
 use allod_formats::payee::key;
-use allod_messages::insights::figures::{count_text, group_name, parse_number};
+use allod_messages::{
+    Facts,
+    insights::figures::{count_text, group_name},
+};
 use clap::Args;
-use itertools::Itertools;
 
 use crate::terminal::{
-    CliResult, PagingArgs, Session,
+    CliResult, PagingArgs, Row, Session,
     arguments::{SinceArg, UntilArg, parse_period},
-    formatting::fit_cell,
+    formatting::{fit_cell, format_money, mark_guess},
     help_notes::HelpNotes,
     response,
-    row::print_table,
-    screen::{is_accessible, locale, print, print_next_page_hint, translate},
+    row::table_from_rows,
+    screen::{locale, print_next_page_hint, print_notes, show_table, translate},
 };
 
 commands! {
     Payments(PaymentsArgs) => payments,
-        HelpNotes::items::<PaymentJson>().example("allod payments --category groceries --since 30d");
+        HelpNotes::items::<PaymentJson>()
+            .example("allod payments --category groceries --since 30d");
 }
 
 #[derive(Args)]
@@ -37,59 +40,49 @@ pub struct PaymentsArgs {
 }
 
 async fn payments(session: &Session, args: PaymentsArgs) -> CliResult {
-    // A category may be typed as the tables show it.
-    let category = args.category.as_deref().map(|typed| {
-        categories()
-            .find(|known| key(&group_name(locale(), known)) == key(typed))
-            .unwrap_or(typed)
-    });
-    let period = parse_period(&args.since, &args.until)?;
-    let mut pages = session.paged_listing(
-        period
-            .list_payments()
-            .company(args.company)
-            .category(category),
-        &args.page,
-    );
+    let request = parse_period(&args.since, &args.until)?
+        .list_payments()
+        .company(args.company)
+        .category(args.category.as_deref().map(resolve_category));
+    let mut pages = session.paged_listing(request, &args.page);
     let payments = pages.fetch_nonempty_or_end("payments-none").await?;
-    let amount =
-        |payment: &PaymentJson| locale().money(parse_number(&payment.amount), &payment.currency);
-    let widest = payments
-        .iter()
-        .map(|payment| amount(payment).chars().count())
-        .max();
-    let width = if is_accessible() {
-        0
-    } else {
-        widest.unwrap_or(0)
-    };
-
-    print_table(&payments, |payment| {
-        let guess = if payment.guessed { "?" } else { "" };
-        row! {
-            "payments-column-date" => payment.date,
-            "payments-column-payee" => payment.payee.as_deref().unwrap_or("-"),
-            "insights-column-category" => group_name(locale(), &payment.category) + guess,
-            "insights-column-sum" => format!("{:>width$}", amount(payment)),
-            "payments-column-label" => fit_cell(&payment.label),
-        }
-    })?;
-
-    let total = |total: &PaymentsTotalJson| {
-        let amount = locale().money(parse_number(&total.amount), &total.currency);
-        locale().text(msg!(
-            "payments-total-line",
-            amount,
-            lines = count_text(locale(), total)
-        ))
-    };
     let totals: Vec<PaymentsTotalJson> = response::parse(&pages.metadata()["totals"])?;
-    let mut lines = totals.iter().map(total).collect_vec();
-    if payments.iter().any(|payment| payment.guessed) {
-        lines.push(translate("payments-guess-sign"));
-    }
 
-    print(&format!("\n{}", lines.join("\n")))?;
+    let mut rows: Vec<Row> = payments.iter().map(payment_row).collect();
+    rows.extend(totals.iter().map(total_row));
+    show_table(table_from_rows(rows))?;
+
+    let has_guess = payments.iter().any(|payment| payment.guessed);
+    print_notes(&[("payments-guess-sign", has_guess)], &Facts::none())?;
     print_next_page_hint(pages.next_cursor());
     Ok(())
+}
+
+/// Converts a category that is typed as the tables show it into its name in the API.
+fn resolve_category(typed: &str) -> &str {
+    categories()
+        .find(|known| key(&group_name(locale(), known)) == key(typed))
+        .unwrap_or(typed)
+}
+
+fn payment_row(payment: &PaymentJson) -> Row {
+    let category = group_name(locale(), &payment.category);
+    row! {
+        "payments-column-date" => payment.date,
+        "payments-column-payee" => payment.payee.as_deref().unwrap_or("-"),
+        "column-amount" => format_money(&payment.amount, &payment.currency),
+        "insights-column-category" => mark_guess(category, payment.guessed),
+        "payments-column-label" => fit_cell(&payment.label),
+    }
+}
+
+/// The total of all pages in one currency, in the columns of [`payment_row`].
+fn total_row(total: &PaymentsTotalJson) -> Row {
+    row! {
+        "payments-column-date" => translate("column-total"),
+        "payments-column-payee" => count_text(locale(), total),
+        "column-amount" => format_money(&total.amount, &total.currency),
+        "insights-column-category" => "",
+        "payments-column-label" => "",
+    }
 }

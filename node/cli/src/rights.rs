@@ -310,7 +310,7 @@ async fn list(session: &Session, args: &RightsArgs) -> CliResult {
 async fn show_request(session: &Session, id: &str) -> CliResult {
     let request = session.call_or_print_json(ShowRight::new(id)).await?;
     if let Some(letter) = &request.letter {
-        return letters::show(letter);
+        return letters::show(request_row(&request), letter);
     }
 
     let mut lines = request_row(&request);

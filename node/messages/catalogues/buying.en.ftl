@@ -11,12 +11,33 @@ wishes-column-category = Category
 wishes-column-sent = Sent to
 wishes-column-offers = Offers
 wishes-column-site = Website
+wishes-column-unsent = Not yet at
+wishes-column-choice = Choice
+wishes-column-offer = Offer
+wishes-column-company = Company
+wishes-column-name = Name
+wishes-column-price = First year
+wishes-column-saving = Saving
+wishes-column-asks = Asks for
+wishes-column-terms = Accepts your terms
+wishes-column-notes = Notes
+wishes-cell-pending = { $from } (pending)
+wishes-cell-failed = { $from } (failed)
+wishes-cell-cancelled = { $from } (cancelled)
+wishes-cell-about = about { $price }
+wishes-cell-current = your current deal
+wishes-cell-over-max = above your maximum
+wishes-cell-omits-kwh = usage not included
+wishes-cell-other-currency = different currency
+wishes-cell-unverified = company not verified
+wishes-cell-unmet = requirement not met: { $criterion }
+wishes-cell-unchecked = requirement can’t be checked: { $criterion }
+wishes-criterion = “{ $label }” ({ $wanted })
 wishes-last-day = End date
 wishes-sentence = Your message
 wishes-added = Your quote request { $id } is open until { $day }. It stays on this computer.
 wishes-next-type = To enter an offer: allod offer add { $id } --from NAME --price AMOUNT
-wishes-next-list = To compare offers: allod offer list { $id }
-wishes-next-choose = To choose one: allod offer accept OFFER
+wishes-next-choose = To see an offer in full, then choose it: allod offer accept OFFER
 wishes-none = You don’t have any quote requests yet. To create one: allod intent add "Cheaper electricity" --category energy
 wishes-closed = The quote request is closed.
 wishes-closing = { $markets } may still show your quote request. Allod will keep asking for it to be taken down.
@@ -25,6 +46,7 @@ wishes-stays-market = Your name, the title of your quote request, your maximum p
 wishes-market-sees = The market sees your IP address. You could be identified if your quote request is unusual, the market is quiet, or you also send it in your name.
 wishes-ask-publish = Publish this quote request?
 wishes-published = Your quote request is at { $markets }. Companies will see it after the market’s next update, and their offers will be held there for you. Allod checks for offers once an hour and whenever you compare them, so one may take an hour to appear on the Today page.
+wishes-now-at = Your quote request is published at { $markets }.
 wishes-queued = Your quote request hasn’t reached a market yet. Allod will keep trying while it’s running.
 wishes-market-partly = Only some of the offers at { $market } could be read.
 wishes-leaves-peer = This will be sent to { $peer } in your name:
@@ -53,14 +75,6 @@ wishes-left-out = { $count ->
         [one] One standing offer from a website you blocked is hidden.
        *[other] { $count } standing offers from websites you blocked are hidden.
     }
-wishes-usage = Energy costs are based on your own readings: { $kwh } kWh in { $days ->
-        [one] one day.
-       *[other] { $days } days.
-    }
-wishes-usage-typed = You entered a yearly usage of { $kwh } kWh.
-wishes-offer-priced = { $from }, “{ $name }”: { $price } in the first year
-wishes-offer-about = { $from }, “{ $name }”: about { $price } in the first year
-wishes-offer-unpriced = { $from }, “{ $name }”: no price yet
 wishes-unpriced-no-readings = Allod needs your electricity readings (allod import FILE) or your yearly usage, for example: allod set preference/energy/yearly_kwh=3500
 wishes-unpriced-no-off-peak = Allod needs your meter’s off-peak hours, for example: allod set preference/energy/off_peak=22:00-06:00
 wishes-unpriced-unknown-zone = Its hours are in a time zone that Allod doesn’t recognise.
@@ -87,15 +101,9 @@ wishes-price-zone = not in your time zone but in
 wishes-weekdays = Mon|Tue|Wed|Thu|Fri|Sat|Sun
 wishes-needs-min = at least { $number }
 wishes-needs-max = at most { $number }
-wishes-needs-met = You meet its requirement “{ $label }” ({ $wanted }).
-wishes-needs-failed = You don’t meet its requirement “{ $label }” ({ $wanted }). Your answer: { $value }.
-wishes-needs-missing = Allod doesn’t have enough data to check its requirement “{ $label }” ({ $wanted }), so it counts as not met. See: allod answers
-wishes-needs-unknown = Allod can’t check its requirement “{ $label }” ({ $wanted }), so it counts as not met.
 wishes-quoted = “{ $text }”
 wishes-offer-adds = The company adds: “{ $name }”: { $value }
-wishes-offer-asks = If you choose it, the company gets { $things } for { $keeps } ({ $purpose }).
 wishes-offer-takes-terms = You can choose it under your terms.
-wishes-offer-against-terms = It doesn’t accept your terms.
 wishes-offer-typed = You entered it yourself.
 wishes-offer-of-peer = It’s from { $peer }. You’re connected to them, and your Allod has checked their website.
 wishes-offer-unchecked = It’s from { $peer }. You’re connected to them, but no website confirms that name.
@@ -125,11 +133,9 @@ wishes-watched = Your choice has to go through { $market }, which is part of { $
 wishes-waits = If the company is offline, Allod will keep trying for up to three days. You can cancel as long as nothing has been lent.
 wishes-cancelled = There’s no longer a pending choice for this quote request. Its offers have been kept.
 wishes-ask-choose = Choose the offer from { $from }?
-wishes-outside = The contract and payment are handled outside Allod.
 wishes-typed-untold = Allod only makes a note of your choice. Nothing is lent, and you’ll need to contact { $from } yourself.
 wishes-next-contact = Contact { $peer } to take up the offer, and ask for confirmation in writing.
 wishes-next-await = It’s now up to { $peer } to send you a contract or confirm your order. If you don’t hear within a few days, contact them.
-wishes-next-cancel = If this replaces a contract, don’t cancel it until the new one is confirmed. A new energy supplier usually ends the old contract for you. To cancel one yourself: allod rights request WHO cancel
 wishes-chose-noted = Allod has noted your choice of { $from }, and hasn’t contacted them about it.
 wishes-chose-lent = You chose “{ $name }” from { $from } and lent the details it asks for.
 wishes-chose-queued = You chose “{ $name }” from { $from }.

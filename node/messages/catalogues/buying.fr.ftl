@@ -11,12 +11,33 @@ wishes-column-category = Catégorie
 wishes-column-sent = Envoyée à
 wishes-column-offers = Offres
 wishes-column-site = Site web
+wishes-column-unsent = Pas encore sur
+wishes-column-choice = Choix
+wishes-column-offer = Offre
+wishes-column-company = Entreprise
+wishes-column-name = Nom
+wishes-column-price = Première année
+wishes-column-saving = Économie
+wishes-column-asks = Demande
+wishes-column-terms = Accepte vos conditions
+wishes-column-notes = Remarques
+wishes-cell-pending = { $from } (en attente)
+wishes-cell-failed = { $from } (échec)
+wishes-cell-cancelled = { $from } (annulé)
+wishes-cell-about = environ { $price }
+wishes-cell-current = votre contrat actuel
+wishes-cell-over-max = au-dessus de votre maximum
+wishes-cell-omits-kwh = consommation non comprise
+wishes-cell-other-currency = autre devise
+wishes-cell-unverified = entreprise non vérifiée
+wishes-cell-unmet = critère non rempli : { $criterion }
+wishes-cell-unchecked = critère invérifiable : { $criterion }
+wishes-criterion = « { $label } » ({ $wanted })
 wishes-last-day = Date de fin
 wishes-sentence = Votre message
 wishes-added = Votre demande de devis { $id } est ouverte jusqu’au { $day }. Elle reste sur cet ordinateur.
 wishes-next-type = Pour saisir une offre : allod offer add { $id } --from NOM --price MONTANT
-wishes-next-list = Pour comparer les offres : allod offer list { $id }
-wishes-next-choose = Pour en choisir une : allod offer accept OFFRE
+wishes-next-choose = Pour voir une offre en détail, puis la choisir : allod offer accept OFFRE
 wishes-none = Vous n’avez pas encore de demande de devis. Pour en créer une : allod intent add "Électricité moins chère" --category energy
 wishes-closed = La demande de devis est close.
 wishes-closing = { $markets } affiche peut-être encore votre demande de devis. Allod continue de demander son retrait.
@@ -25,6 +46,7 @@ wishes-stays-market = Votre nom, le titre de votre demande de devis, votre prix 
 wishes-market-sees = Le marché voit votre adresse IP. Une demande de devis inhabituelle, un marché peu fréquenté ou la même demande envoyée en votre nom peuvent révéler qui vous êtes.
 wishes-ask-publish = Publier cette demande de devis ?
 wishes-published = Votre demande de devis est sur { $markets }. Les entreprises la verront à la prochaine mise à jour du marché, et leurs offres vous y attendront. Allod les relève une fois par heure et quand vous comparez les offres : la page Aujourd’hui peut donc les annoncer une heure plus tard.
+wishes-now-at = Votre demande de devis est publiée sur { $markets }.
 wishes-queued = Aucun marché n’a encore votre demande de devis. Allod réessaie tant qu’il est en marche.
 wishes-market-partly = Seule une partie des offres sur { $market } a pu être lue.
 wishes-leaves-peer = Ceci part vers { $peer }, en votre nom :
@@ -53,14 +75,6 @@ wishes-left-out = { $count ->
         [one] Une offre permanente d’un site que vous avez bloqué est écartée.
        *[other] { $count } offres permanentes de sites que vous avez bloqués sont écartées.
     }
-wishes-usage = Les prix au kWh sont calculés sur vos propres relevés : { $kwh } kWh en { $days ->
-        [one] un jour.
-       *[other] { $days } jours.
-    }
-wishes-usage-typed = Vous avez indiqué une consommation de { $kwh } kWh par an.
-wishes-offer-priced = { $from }, « { $name } » : { $price } la première année
-wishes-offer-about = { $from }, « { $name } » : environ { $price } la première année
-wishes-offer-unpriced = { $from }, « { $name } » : pas encore de prix
 wishes-unpriced-no-readings = Il faut vos relevés d’électricité (allod import FICHIER) ou votre consommation annuelle, par exemple : allod set preference/energy/yearly_kwh=3500
 wishes-unpriced-no-off-peak = Il faut les heures creuses de votre compteur, par exemple : allod set preference/energy/off_peak=22:00-06:00
 wishes-unpriced-unknown-zone = Ses horaires sont dans un fuseau qu’Allod ne connaît pas.
@@ -87,15 +101,9 @@ wishes-price-zone = non pas à votre heure mais à celle de
 wishes-weekdays = lun.|mar.|mer.|jeu.|ven.|sam.|dim.
 wishes-needs-min = au moins { $number }
 wishes-needs-max = au plus { $number }
-wishes-needs-met = Vous remplissez son critère « { $label } » ({ $wanted }).
-wishes-needs-failed = Vous ne remplissez pas son critère « { $label } » ({ $wanted }). Votre réponse : { $value }.
-wishes-needs-missing = Allod manque de données pour son critère « { $label } » ({ $wanted }), qui compte donc comme non rempli. Voir : allod answers
-wishes-needs-unknown = Allod ne sait pas vérifier son critère « { $label } » ({ $wanted }), qui compte donc comme non rempli.
 wishes-quoted = « { $text } »
 wishes-offer-adds = L’entreprise ajoute : « { $name } » : { $value }
-wishes-offer-asks = Si vous la choisissez, l’entreprise reçoit { $things } pendant { $keeps } ({ $purpose }).
 wishes-offer-takes-terms = Vous pouvez la choisir avec vos conditions.
-wishes-offer-against-terms = Elle n’accepte pas vos conditions.
 wishes-offer-typed = C’est vous qui l’avez saisie.
 wishes-offer-of-peer = Elle est proposée par { $peer }, une de vos relations, dont votre Allod a vérifié le site web.
 wishes-offer-unchecked = Elle est proposée par { $peer }, une de vos relations. Aucun site web ne confirme ce nom.
@@ -125,11 +133,9 @@ wishes-watched = Votre choix doit passer par { $market }, qui dépend d’un sit
 wishes-waits = Si l’entreprise est hors ligne, Allod réessaie pendant trois jours au plus. Vous pouvez annuler tant que rien n’est prêté.
 wishes-cancelled = Il n’y a plus de choix en attente pour cette demande de devis. Ses offres sont conservées.
 wishes-ask-choose = Choisir l’offre faite par { $from } ?
-wishes-outside = Le contrat et le paiement se font en dehors d’Allod.
 wishes-typed-untold = Allod ne fait que noter votre choix. Rien n’est prêté, et c’est à vous de contacter { $from }.
 wishes-next-contact = Contactez { $peer } pour accepter son offre, et demandez une confirmation écrite.
 wishes-next-await = { $peer } doit maintenant vous envoyer un contrat ou confirmer votre commande. Sans nouvelles d’ici quelques jours, prenez contact.
-wishes-next-cancel = Si cette offre remplace un contrat, ne le résiliez pas avant la confirmation du nouveau. Un nouveau fournisseur d’énergie s’en charge en général. Pour résilier vous-même : allod rights request QUI cancel
 wishes-chose-noted = Allod a noté votre choix, sans en informer { $from }.
 wishes-chose-lent = Vous avez choisi « { $name } » chez { $from }, et prêté ce que cette offre demande.
 wishes-chose-queued = Vous avez choisi « { $name } » chez { $from }.

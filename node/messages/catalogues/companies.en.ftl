@@ -46,6 +46,7 @@ companies-none = Allod hasn’t found any of your companies yet. Import a bank s
 companies-nobody-has = Allod doesn’t know of any company that has this.
 companies-added = { $name } is on your list.
 companies-noted = Your note about { $name } is saved.
+companies-changed = Your change to { $name } is saved.
 companies-removed = { $name } has been removed from your list. It won’t be told, and it keeps the data it has.
 companies-updated = The public list on this computer has { $count } { $count ->
     [one] company
@@ -66,8 +67,6 @@ companies-discovered = Your emails and payments show { $count } { $count ->
    *[other] { $new } are new.
  }
 companies-next-list = To see who has what: allod companies
-companies-next-add = To add one to your list: allod companies add { SHELL($name) }
-companies-next-ask = To ask what data it has about you: allod rights request { SHELL($who) } access
 companies-next-check = Allod guessed where to send your letters. To confirm or correct it: allod companies add { SHELL($who) } --email EMAIL
 companies-next-address = To set where your letters go: allod companies add { SHELL($who) } --email EMAIL
 companies-next-choose = Several senders use the name { $name }: { $claims }. Anyone can use that name, so Allod won’t guess. Check a bill, then: allod companies add { SHELL($who) } --email EMAIL

@@ -46,6 +46,7 @@ companies-none = Allod ne connaît encore aucune de vos entreprises. Importez un
 companies-nobody-has = Allod ne connaît aucune entreprise qui ait cette information.
 companies-added = { $name } est sur votre liste.
 companies-noted = Votre note sur { $name } est enregistrée.
+companies-changed = Votre modification de { $name } est enregistrée.
 companies-removed = { $name } n’est plus sur votre liste. L’entreprise n’en sait rien et garde ce qu’elle a.
 companies-updated = La liste publique sur cet ordinateur compte { $count } { $count ->
     [one] entreprise
@@ -66,8 +67,6 @@ companies-discovered = Vos e-mails et vos paiements montrent { $count } { $count
    *[other] { $new } sont nouvelles.
  }
 companies-next-list = Pour voir qui a quoi : allod companies
-companies-next-add = Pour en mettre une sur votre liste : allod companies add { SHELL($name) }
-companies-next-ask = Pour lui demander ce qu’elle a sur vous : allod rights request { SHELL($who) } access
 companies-next-check = Allod a deviné où envoyer vos lettres. Pour confirmer ou corriger : allod companies add { SHELL($who) } --email EMAIL
 companies-next-address = Pour dire où envoyer vos lettres : allod companies add { SHELL($who) } --email EMAIL
 companies-next-choose = Plusieurs expéditeurs signent { $name } : { $claims }. N’importe qui peut utiliser ce nom : Allod n’en choisit aucun. Vérifiez sur une facture, puis : allod companies add { SHELL($who) } --email EMAIL

@@ -29,7 +29,6 @@ corrections-undone = { $count ->
    *[other] The { $count } corrections have been undone.
  }
 corrections-none = You haven’t made any corrections yet.
-corrections-next-undo = To undo it: allod companies undo { SHELL($id) }
 corrections-id = Id
 corrections-day = Made on
 corrections-what = Correction

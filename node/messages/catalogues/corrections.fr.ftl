@@ -29,7 +29,6 @@ corrections-undone = { $count ->
    *[other] Les { $count } corrections sont annulées.
  }
 corrections-none = Vous n’avez encore rien corrigé.
-corrections-next-undo = Pour l’annuler : allod companies undo { SHELL($id) }
 corrections-id = Identifiant
 corrections-day = Faite le
 corrections-what = Correction

@@ -31,14 +31,7 @@ insights-renews-no-period = The list of contracts doesn’t accept --since, --un
 search-nothing = No results. Try fewer words or letters.
 search-nothing-lent = No results in the copies you’re currently allowed to read.
 query-nothing = No rows match.
-insights-none-spend = There are no payments yet. To get a file from your bank: allod import --how
-insights-none-income = Allod hasn’t found any income in your statements.
-insights-none-energy = There are no meter readings yet. To get them as a file: allod import --how
-insights-none-steps = There’s no step data yet. To get it from an iPhone: allod import --how health. Or import a table with the columns date and steps: allod import FILE --kind steps
-insights-none-sleep = There’s no sleep data yet. To get it from an iPhone: allod import --how health
-insights-none-weight = There’s no weight data yet. To get it from an iPhone: allod import --how health
-insights-none-pulse = There’s no pulse data yet. To get it from an iPhone: allod import --how health
-insights-none-left-out = Allod hasn’t found any refunds, transfers to your own accounts or card repayments to leave out.
+insights-none = There’s nothing to add up yet. To get statements, meter readings or health data as files: allod import --how
 insights-none-then = There’s nothing for these dates.
 insights-none-renews = Allod needs three months of payments to find a monthly contract, and two years for a yearly one. It hasn’t found any yet.
 insights-empty = Import a file from your bank or electricity supplier to see where your money goes, what’s due to renew and which prices went up.
@@ -55,10 +48,6 @@ insights-as-table = Show as a table
 insights-months = Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec
 insights-spent = You spent { $amount } { $when }
 insights-spent-so-far = You’ve spent { $amount } so far { $when }
-insights-total = You spent { $amount } across { $count ->
-        [one] one payment
-       *[other] { $count } payments
-    }.
 insights-average = The dotted line is the average for previous months: { $amount }.
 insights-average-all = The dotted line is the average for these months: { $amount }.
 insights-when-in = in { $name }
@@ -71,24 +60,19 @@ insights-choose = Month or year
 insights-whole-year = Whole year
 insights-nothing-then = Your statements show nothing { $when }.
 insights-came-in = You received { $amount } { $when }.
-insights-total-income = You received { $amount } across { $count ->
-        [one] one payment
-       *[other] { $count } payments
-    }.
 insights-income = Money in
 insights-by-company = Who you paid the most
 insights-by-payer = Who paid you the most
 insights-all-companies = See all
 insights-open-to-correct = Open one to correct its payments.
-insights-next-payments = To see the payments behind a figure: allod payments --category groceries --since 30d
 insights-no-currency = The file with these payments doesn’t give a currency.
 insights-by-month = Spending by month
 insights-by-category = Where your money went
 insights-guessed = Categories are guessed from your bank’s descriptions.
+insights-spending-guessed = Allod guesses the categories, and what doesn’t count as spending. To see what it left out: allod insights left-out
 insights-card = “Card (not itemised)” is what you paid off on a card. Import that card’s statement to see what you bought.
 insights-left-out = Not counted as spending
 insights-left-out-guessed = Allod uses descriptions, your name and your accounts to guess which payments are refunds, transfers to your own accounts or card repayments. It can be wrong. A refund is deducted in the month it arrives.
-insights-nothing-spent = None of these payments counts as spending
 insights-future = { $count ->
         [one] One payment of { $amount } is dated in the future. It will count from that date.
        *[other] { $count } payments, { $amount } in total, are dated in the future. Each will count from its date.
@@ -98,7 +82,6 @@ insights-skipped = { $count ->
        *[other] { $count } records are
     } left out of these figures: there are more meters, units or currencies than Allod can add up.
 insights-got-back = You got back { $amount } more than you spent { $when }
-insights-total-back = You got back { $amount } more than you spent.
 insights-week-back = You got back { $amount } more than you spent in the week to { $day }
 insights-week-refunds = It deducted { $amount } in what look like refunds.
 insights-week = You spent { $amount } in the week to { $day }
@@ -109,7 +92,6 @@ insights-week-count = Allod counted { $count ->
     }.
 insights-week-most = The biggest share went to { $name }.
 insights-stale-title = Allod has no spending data after { $day }
-insights-was-expected = was expected on { $day }
 insights-stale = Import a newer statement
 
 ## Contracts
@@ -166,7 +148,6 @@ insights-dearer = { $name }: price went up
 insights-dearer-by = <b>{ $amount } more</b> a year
 insights-dearer-why = Up from { $before } to { $price } since { $day }.
 insights-dearer-title = Prices that went up
-insights-rose = on { $day }, from { $before }
 insights-all-cost = { $count ->
         [one] Your contract costs
        *[other] Your { $count } contracts cost
@@ -185,7 +166,6 @@ insights-found-others = { $count ->
     }
 insights-found-guessed = This is Allod’s guess, based on the pattern of your payments.
 insights-found-see = See them all and when they renew
-insights-found-next = This is a guess based on the pattern of your payments. To see when they renew: allod insights renews
 insights-found-waiting = Allod is still looking for your contracts.
 
 ## One company
@@ -281,12 +261,10 @@ insights-column-spent = Spent
 insights-column-amount = Amount
 insights-column-why = What it looks like
 insights-column-sum = Amount
-insights-column-before = Year before
 insights-column-category = Category
 insights-column-company = Paid to
 insights-column-next = Expected
 insights-column-payments = Payments
-insights-column-price = Price
 insights-column-rose = Price went up
 insights-group-cash = Cash
 insights-group-taxes = Taxes

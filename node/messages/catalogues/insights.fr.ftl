@@ -31,14 +31,7 @@ insights-renews-no-period = La liste des contrats ne prend ni --since, ni --unti
 search-nothing = Rien n’a été trouvé. Essayez avec moins de mots ou de lettres.
 search-nothing-lent = Rien n’a été trouvé dans les copies que vous pouvez lire en ce moment.
 query-nothing = Aucune ligne ne correspond.
-insights-none-spend = Il n’y a pas encore de paiements. Pour obtenir un fichier de votre banque : allod import --how
-insights-none-income = Allod n’a trouvé aucun revenu dans vos relevés.
-insights-none-energy = Il n’y a pas encore de relevés de compteur. Pour en obtenir : allod import --how
-insights-none-steps = Aucun pas n’est encore enregistré. Pour les récupérer sur un iPhone : allod import --how health. Ou importez un tableau avec les colonnes date et steps : allod import FICHIER --kind steps
-insights-none-sleep = Aucune nuit n’est encore enregistrée. Pour les récupérer sur un iPhone : allod import --how health
-insights-none-weight = Aucun poids n’est encore enregistré. Pour le récupérer sur un iPhone : allod import --how health
-insights-none-pulse = Aucun pouls n’est encore enregistré. Pour le récupérer sur un iPhone : allod import --how health
-insights-none-left-out = Allod n’a trouvé ni remboursement, ni virement vers vos comptes, ni règlement de carte à exclure.
+insights-none = Il n’y a encore rien à additionner. Pour obtenir vos relevés ou vos données de santé en fichiers : allod import --how
 insights-none-then = Il n’y a rien pour cette période.
 insights-none-renews = Il faut trois mois de paiements pour repérer un contrat mensuel, et deux ans pour un contrat annuel. Allod n’en a pas encore trouvé.
 insights-empty = Importez un fichier de votre banque ou de votre fournisseur d’électricité. Vous verrez où va votre argent, ce qui se renouvelle et ce qui a augmenté.
@@ -55,10 +48,6 @@ insights-as-table = Les mêmes chiffres en tableau
 insights-months = janv.|févr.|mars|avr.|mai|juin|juil.|août|sept.|oct.|nov.|déc.
 insights-spent = Vous avez dépensé { $amount } { $when }
 insights-spent-so-far = Vous avez dépensé { $amount } jusqu’ici { $when }
-insights-total = Vous avez dépensé { $amount } en { $count ->
-        [one] un paiement
-       *[other] { $count } paiements
-    }.
 insights-average = La ligne pointillée est la moyenne des mois précédents : { $amount }.
 insights-average-all = La ligne pointillée est la moyenne de ces mois : { $amount }.
 insights-when-in = en { $name }
@@ -71,24 +60,19 @@ insights-choose = Mois ou année
 insights-whole-year = Toute l’année
 insights-nothing-then = Vos relevés ne montrent rien { $when }.
 insights-came-in = Vous avez reçu { $amount } { $when }.
-insights-total-income = Vous avez reçu { $amount } en { $count ->
-        [one] un versement
-       *[other] { $count } versements
-    }.
 insights-income = Entrées d’argent
 insights-by-company = Qui vous avez payé le plus
 insights-by-payer = Qui vous a versé le plus
 insights-all-companies = Voir toute la liste
 insights-open-to-correct = Ouvrez-en une pour corriger ses paiements.
-insights-next-payments = Pour voir les paiements derrière un chiffre : allod payments --category groceries --since 30d
 insights-no-currency = Le fichier de ces paiements n’indique pas de devise.
 insights-by-month = Dépenses par mois
 insights-by-category = Où est allé l’argent
 insights-guessed = Les catégories sont déduites des libellés de votre banque.
+insights-spending-guessed = Allod devine les catégories, et ce qui ne compte pas comme dépense. Pour voir ce qui est exclu : allod insights left-out
 insights-card = « Carte sans détail » est ce que vous avez réglé pour une carte. Importez le relevé de cette carte pour voir vos achats.
 insights-left-out = Hors dépenses
 insights-left-out-guessed = Allod devine les remboursements, les virements vers vos comptes et les règlements de carte d’après les libellés, votre nom et vos comptes. Il peut se tromper. Un remboursement est déduit le mois où il arrive.
-insights-nothing-spent = Aucun de ces paiements ne compte comme une dépense
 insights-future = { $count ->
         [one] Un paiement de { $amount } porte une date à venir. Il comptera à partir de ce jour-là.
        *[other] { $count } paiements, { $amount } en tout, portent une date à venir. Chacun comptera à partir de sa date.
@@ -98,7 +82,6 @@ insights-skipped = { $count ->
        *[other] { $count } fiches n’entrent
     } dans aucun de ces chiffres : il y a plus de compteurs, d’unités ou de devises qu’Allod n’en additionne.
 insights-got-back = Vos remboursements dépassent vos dépenses de { $amount } { $when }
-insights-total-back = Vos remboursements dépassent vos dépenses de { $amount }.
 insights-week-back = En sept jours, jusqu’au { $day }, vos remboursements dépassent vos dépenses de { $amount }
 insights-week-refunds = Il a déduit { $amount }, qui semblent vous avoir été remboursés.
 insights-week = Vous avez dépensé { $amount } en sept jours, jusqu’au { $day }
@@ -109,7 +92,6 @@ insights-week-count = { $count ->
     }.
 insights-week-most = La plus grosse part est allée à { $name }.
 insights-stale-title = Allod ne connaît aucune dépense après le { $day }
-insights-was-expected = était prévu le { $day }
 insights-stale = Importer un relevé récent
 
 ## Contracts
@@ -166,7 +148,6 @@ insights-dearer = { $name } : le prix a augmenté
 insights-dearer-by = <b>{ $amount } de plus</b> par an
 insights-dearer-why = Le prix est passé de { $before } à { $price } le { $day }.
 insights-dearer-title = Ce qui a augmenté
-insights-rose = le { $day } ; avant : { $before }
 insights-all-cost = { $count ->
         [one] Votre contrat vous coûte
        *[other] Vos { $count } contrats vous coûtent
@@ -185,7 +166,6 @@ insights-found-others = { $count ->
     }
 insights-found-guessed = Allod devine ces contrats d’après le rythme de vos paiements.
 insights-found-see = Tout voir, avec les prochaines échéances
-insights-found-next = C’est une supposition, d’après le rythme de vos paiements. Pour voir les échéances : allod insights renews
 insights-found-waiting = Allod cherche encore vos contrats.
 
 ## One company
@@ -281,12 +261,10 @@ insights-column-spent = Dépensé
 insights-column-amount = Quantité
 insights-column-why = Nature supposée
 insights-column-sum = Montant
-insights-column-before = Un an plus tôt
 insights-column-category = Catégorie
 insights-column-company = Payé à
 insights-column-next = Prévu le
 insights-column-payments = Paiements
-insights-column-price = Prix
 insights-column-rose = A augmenté
 insights-group-cash = Espèces
 insights-group-taxes = Impôts

@@ -231,19 +231,27 @@ letter-question-retention = How long do you keep it?
 
 letter-ask = Save this letter to send yourself?
 letter-written = Saved: { $files }
-letter-not-found = Allod found nothing on these points. It only looks for keywords and can’t read PDFs or images, so check for yourself:
+letter-column-from-arrival = Counted from arrival
+letter-column-from-estimate = Counted from likely arrival
+letter-column-from-sending = Counted from sending
+letter-column-confirm-by = Confirmation due by
+letter-column-extendable = Can be extended to
+letter-column-complain-after = You can complain after
+letter-column-complain-to = Complaints go to
+letter-column-update-by = Update due by
+letter-column-end = End date
+letter-column-likely-end = Likely end date
+letter-column-missing = Seems unanswered
+letter-column-records = Records imported
 letter-how-send = Allod won’t send it. Once you’ve sent it: allod rights sent { $id } --by email (or post, or form)
 letter-how-post = Allod won’t send it. Once you’ve sent it by registered post: allod rights sent { $id } --by post
 letter-how-instead = Once that’s done: allod rights request { SHELL($who) } cancel --kind { $kind } --by { $by }
 letter-how-country = To see the rule for your country: allod set contact/me/country=COUNTRY
 letter-how-return = The letter doesn’t include your postal address. To send it on paper, add --return-address.
-letter-how-ends = If you know the end date: allod rights ends { $id } DATE
-letter-how-resume = Then: allod rights resume { $id }
-letter-how-remind = To read it: allod rights remind { $id }
-letter-how-complain = To read the complaint: allod rights complain { $id }
-letter-how-missing = To ask for the rest: allod rights remind { $id } (use --text to say what’s missing in your own words)
+letter-how-resume = Once you’ve replied: allod rights resume { $id }
+letter-how-remind = To write a reminder: allod rights remind { $id }
+letter-how-complain = To write a complaint: allod rights complain { $id }
 letter-how-answer = When the reply arrives: allod rights answer { $id } done --file FILE
-letter-how-calendar = For your calendar: allod rights show { $id } --to { $id }.ics
 letter-how-move = { $sure ->
     [1] { $peer } has your old address.
    *[0] { $peer } may have your old address.
@@ -433,13 +441,8 @@ help-rights-send-again = Sends it even though it may already have been sent
 help-rights-answer-reply = The email to record as the reply, as listed by rights show; its attachments are imported
 letter-how-mail = Nothing has been sent yet. To send it from your mailbox: allod rights send { $id }
     If you send it yourself: allod rights sent { $id } --by email (or post, or form)
-letter-how-correct = To correct the address: allod companies add { SHELL($who) } { $about ->
-        [contract] --contract-email
-       *[other] --email
-    } ADDRESS
 letter-how-doubt = To send it again: allod rights send { $id } --again
     If it arrived: allod rights sent { $id } --by email --on { $on }
-letter-how-replies = Allod looks for the reply in your mailbox. To see what has arrived: allod rights show { $id }
 letter-how-reply = If this is the reply to your request: allod rights answer { $id } done --reply { $reply }
 letter-mail-encloses = This copy is attached as a PDF:
 letter-mail-goes = This email will go to { $to } from { $from }.

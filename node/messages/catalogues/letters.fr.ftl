@@ -231,19 +231,27 @@ letter-question-retention = Combien de temps le gardez-vous ?
 
 letter-ask = Enregistrer cette lettre, pour l’envoyer vous-même ?
 letter-written = Enregistré : { $files }
-letter-not-found = Allod n’a rien trouvé sur ces points. Il ne cherche que des mots et ne lit ni PDF ni image, vérifiez donc vous-même :
+letter-column-from-arrival = Compté depuis la réception
+letter-column-from-estimate = Compté depuis la réception probable
+letter-column-from-sending = Compté depuis l’envoi
+letter-column-confirm-by = Accusé de réception dû le
+letter-column-extendable = Prolongeable jusqu’au
+letter-column-complain-after = Plainte possible après le
+letter-column-complain-to = Destinataire de la plainte
+letter-column-update-by = Nouvelles attendues d’ici le
+letter-column-end = Date de fin
+letter-column-likely-end = Date de fin probable
+letter-column-missing = Semble sans réponse
+letter-column-records = Fiches importées
 letter-how-send = Allod ne l’enverra pas. Une fois la lettre partie : allod rights sent { $id } --by email (ou post, ou form)
 letter-how-post = Allod ne l’enverra pas. Une fois le recommandé parti : allod rights sent { $id } --by post
 letter-how-instead = Une fois que c’est fait : allod rights request { SHELL($who) } cancel --kind { $kind } --by { $by }
 letter-how-country = Pour avoir la règle de votre pays : allod set contact/me/country=PAYS
 letter-how-return = La lettre ne donne pas votre adresse postale. Pour un envoi sur papier, ajoutez --return-address.
-letter-how-ends = Si vous connaissez la date de fin : allod rights ends { $id } DATE
-letter-how-resume = Ensuite : allod rights resume { $id }
-letter-how-remind = Pour la lire : allod rights remind { $id }
-letter-how-complain = Pour lire la plainte : allod rights complain { $id }
-letter-how-missing = Pour demander le reste : allod rights remind { $id } (--text pour dire vous-même ce qui manque)
+letter-how-resume = Une fois que vous avez répondu : allod rights resume { $id }
+letter-how-remind = Pour écrire une relance : allod rights remind { $id }
+letter-how-complain = Pour écrire une plainte : allod rights complain { $id }
 letter-how-answer = Quand la réponse arrive : allod rights answer { $id } done --file FICHIER
-letter-how-calendar = Pour votre agenda : allod rights show { $id } --to { $id }.ics
 letter-how-move = { $sure ->
     [1] { $peer } a votre ancienne adresse.
    *[0] { $peer } a peut-être votre ancienne adresse.
@@ -433,13 +441,8 @@ help-rights-send-again = L’envoie même si elle est peut-être déjà partie
 help-rights-answer-reply = Le message qui est la réponse, tel que rights show le nomme ; ses pièces jointes sont importées
 letter-how-mail = Rien n’est encore parti. Pour l’envoyer depuis votre boîte mail : allod rights send { $id }
     Si vous l’envoyez vous-même : allod rights sent { $id } --by email (ou post, ou form)
-letter-how-correct = Pour corriger l’adresse : allod companies add { SHELL($who) } { $about ->
-        [contract] --contract-email
-       *[other] --email
-    } ADRESSE
 letter-how-doubt = Pour l’envoyer de nouveau : allod rights send { $id } --again
     Si elle est arrivée : allod rights sent { $id } --by email --on { $on }
-letter-how-replies = Allod guette la réponse dans votre boîte mail. Pour voir ce qui est arrivé : allod rights show { $id }
 letter-how-reply = Si c’est la réponse : allod rights answer { $id } done --reply { $reply }
 letter-mail-encloses = Cette copie l’accompagne, dans un PDF :
 letter-mail-goes = Cet e-mail part à { $to }, depuis { $from }.

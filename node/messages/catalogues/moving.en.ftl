@@ -103,10 +103,11 @@ moving-not-listed = { $who } isn’t on your moving checklist.
 ## The terminal.
 
 moving-ask = Save this move?
+moving-column-group = Group
+moving-column-name = Name
 moving-how-plan = To plan your move: allod rights moving --street STREET --postcode POSTCODE --city CITY --on DATE
 moving-how-write = To write to a company: allod rights request COMPANY rectify address --number NUMBER
 moving-how-tick = If you told them yourself: allod rights moving --told WHO
-moving-how-change = To postpone, use --on DATE. To cancel, use --cancel. Editing your address yourself puts the move on hold.
 moving-how-confirm = To go ahead: allod rights moving --confirm
 help-rights-moving = Plans a house move, and shows who you still need to tell
 help-rights-moving-street = Your new street, with the house and flat number

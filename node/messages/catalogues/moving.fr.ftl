@@ -103,10 +103,11 @@ moving-not-listed = { $who } ne figure pas sur votre liste.
 ## The terminal.
 
 moving-ask = Enregistrer ce déménagement ?
+moving-column-group = Groupe
+moving-column-name = Nom
 moving-how-plan = Pour prévoir votre déménagement : allod rights moving --street RUE --postcode CODE --city VILLE --on DATE
 moving-how-write = Pour écrire à une entreprise : allod rights request ENTREPRISE rectify address --number NUMÉRO
 moving-how-tick = Si vous avez prévenu vous-même : allod rights moving --told QUI
-moving-how-change = Pour reporter, utilisez --on DATE ; pour annuler, --cancel. Modifier vous-même votre adresse met le déménagement en attente.
 moving-how-confirm = Pour confirmer : allod rights moving --confirm
 help-rights-moving = Prévoit un déménagement, et montre qui il reste à prévenir
 help-rights-moving-street = La nouvelle rue, avec le numéro et l’appartement

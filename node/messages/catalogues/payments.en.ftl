@@ -12,7 +12,6 @@ help-payments-more = The amounts add up to the figure in allod insights: a payme
 node-no-payment-category = There is no category "{ $name }". The categories are: { $known }.
     .try = allod payments --category groceries
 payments-none = No payments match. Income is listed separately: allod payments --category income
-payments-total-line = Total: { $amount }, from { $lines }.
 payments-guess-sign = A question mark means Allod guessed the category from the bank’s description.
 payments-counted = { $count ->
         [0] {""}

@@ -12,7 +12,6 @@ help-payments-more = La somme des montants est le chiffre d’allod insights : u
 node-no-payment-category = La catégorie « { $name } » n’existe pas. Voici les catégories : { $known }.
     .try = allod payments --category groceries
 payments-none = Aucun paiement ne correspond. Les revenus ont leur propre liste : allod payments --category income
-payments-total-line = Total : { $amount }, pour { $lines }.
 payments-guess-sign = Un point d’interrogation signale une catégorie qu’Allod a devinée d’après le libellé de la banque.
 payments-counted = { $count ->
         [0] {""}

@@ -63,11 +63,18 @@ fn typed_offers_are_compared_in_one_currency_and_a_letter_keeps_her_text_at_home
             ["Far", null, false]
         ])
     );
-    assert!(
-        ana.types(&format!("offer list {wish} --lang fr"))
-            .good()
-            .said()
-            .contains("économiser 249,50\u{a0}€")
+    let table = ana
+        .types(&format!("offer list {wish} --lang fr"))
+        .good()
+        .said();
+    let header = table.lines().next().unwrap();
+    let cheapest = table.lines().nth(1).unwrap();
+    let column = |line: &str, cell: &str| line[..line.find(cell).expect(&table)].chars().count();
+    assert!(cheapest.contains("Near"), "{table}");
+    assert_eq!(
+        column(cheapest, "249,50\u{a0}€"),
+        column(header, "Économie"),
+        "{table}"
     );
     assert_eq!(
         ana.refused(&format!("offer accept {} --yes", text(&found[1]["offer"])))

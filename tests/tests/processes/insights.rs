@@ -144,11 +144,13 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
     );
     assert_eq!(ana.refused("payments --company nobody").code, "not_found");
     assert_eq!(ana.refused("payments --category nothing").code, "usage");
+    let energy = ana.types("insights energy").good().said();
+    let (_, comparison) = energy.split_once("Year before").expect(&energy);
     assert!(
-        ana.types("insights energy")
-            .good()
-            .said()
-            .contains("You used 8% less electricity than in 2029.")
+        ["2030", "Electricity", "\u{2212}8%"]
+            .iter()
+            .all(|cell| comparison.contains(cell)),
+        "{energy}"
     );
 
     let mut page = enter(&ana);

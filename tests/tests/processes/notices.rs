@@ -98,9 +98,12 @@ fn a_lease_is_ended_only_on_paper_and_an_unchecked_law_is_not_cited() {
         );
     }
     ana.does(&format!("rights sent {id} --by hand --on 2025-01-31"));
-    has(
-        &String::from_utf8_lossy(&ana.types(&format!("rights show {id}")).stdout),
-        &["probably ended on 28 February 2025"],
+    let shown = ana.types(&format!("rights show {id}")).good().said();
+    assert!(
+        shown
+            .lines()
+            .any(|line| line.starts_with("Likely end date:") && line.ends_with(" 2025-02-28")),
+        "{shown}"
     );
 
     ana.does("set contact/me/country=Italy");

@@ -3,27 +3,29 @@
 use std::path::PathBuf;
 
 use allod_api::{
-    AddWish, ChoiceState, CloseWish, Letter, ListWishes, OrText, PreviewWish, PublishWish,
-    SendWish, ShowCompany, TellRequest, Text, WishChannel, WishJson, WishPreviewJson, WishSentJson,
-    Word, company_letter_stem,
+    AddWish, ChoiceJson, ChoiceState, CloseWish, Letter, ListWishes, OrText, PreviewWish,
+    PublishWish, SendWish, ShowCompany, TellRequest, Text, WishChannel, WishJson, WishPreviewJson,
+    WishSentJson, Word, company_letter_stem,
 };
-use allod_messages::{Facts, Message, buying, plain_lines};
+use allod_messages::{buying, plain_lines};
 use allod_protocol::exchanges::wishes::WishState;
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 
-use super::lines;
+use super::{
+    lines::{clause_lines, confirm_preview, market_problems, preview_line},
+    normalise_amount,
+};
 use crate::{
     companies::say_how_to_address,
     terminal::{
-        CliResult, Consent, PagingArgs, Session,
+        CliResult, Consent, PagingArgs, Row, Session,
         arguments::{ActionArgs, UntilArg},
         formatting::{fit_cell, format_utc_day, print_delivery_statuses, safe_text, short_id},
         letter_files, response,
-        row::print_table,
         screen::{
-            end_if_json, eprint_line_unless_json, labelled, lang, print, print_lines,
-            print_message, print_next_page_hint, translate, translate_term,
+            end_if_json, eprint_unless_json, lang, print, print_lines, print_message, translate,
+            translate_term,
         },
     },
 };
@@ -76,101 +78,87 @@ pub struct SendArgs {
     to: Option<PathBuf>,
 }
 
+/// Runs an action of `intent`. Without one, it lists the wishes.
 pub async fn intent(session: &Session, args: ActionArgs<Action>) -> CliResult {
     match args.action.unwrap_or(Action::List(PagingArgs::default())) {
         Action::Add(args) => add(session, args).await,
-        Action::List(page) => list(session, &page).await,
+        Action::List(page) => {
+            let wishes = session.unpaged_listing(ListWishes::new(), &page);
+            wishes.print("wishes-none", wish_row).await
+        }
         Action::Publish(args) => publish(session, args).await,
         Action::Send(args) => send(session, args).await,
-        Action::Close { intent } => {
-            let wish = session.call_or_print_json(CloseWish::new(intent)).await?;
-            print_message("wishes-closed")?;
-            if wish.markets.is_empty() {
-                Ok(())
-            } else {
-                print_message(msg!("wishes-closing", ..facts(&wish)))
-            }
-        }
+        Action::Close { intent } => close(session, intent).await,
     }
 }
 
-fn facts(wish: &WishJson) -> Facts {
-    facts!(id = &wish.intent, markets = wish.markets.join(", "))
+async fn add(session: &Session, args: AddArgs) -> CliResult {
+    let request = AddWish {
+        text: args.text,
+        category: Word::parse(&args.category),
+        area: args.area,
+        max: args.max.as_deref().map(normalise_amount),
+        until: args.until.parse_future()?.map(OrText::Value),
+        terms: args.terms,
+    };
+    let wish = session.call_or_print_json(request).await?;
+    print_message(msg!("wishes-added", id = &wish.intent, day = wish.until))
 }
 
-async fn add(
-    session: &Session,
-    AddArgs {
-        text,
-        category,
-        area,
-        max,
-        until,
-        terms,
-    }: AddArgs,
-) -> CliResult {
-    let until = until.parse_future()?.map(OrText::Value);
-    let max = max.map(|max| lines::typed_amount(&max));
-    let wish = session
-        .call_or_print_json(AddWish {
-            text,
-            category: Word::parse(&category),
-            area,
-            max,
-            until,
-            terms,
-        })
-        .await?;
-    let facts = facts!(day = wish.until, ..facts(&wish));
-    ["wishes-added", "wishes-next-type", "wishes-next-list"]
-        .iter()
-        .try_for_each(|id| print_message(msg!(id, ..facts)))
-}
-
-async fn list(session: &Session, page: &PagingArgs) -> CliResult {
-    let mut pages = session.unpaged_listing(ListWishes::new(), page);
-    let wishes = pages.fetch_nonempty_or_end("wishes-none").await?;
-    print_table(&wishes, |wish| {
-        let is_only_sent = wish.state == WishState::Published
-            && wish.markets.is_empty()
-            && !wish.sent_to.is_empty();
-        row! {
-            "wishes-column-wish" => short_id(&wish.intent),
-            "column-what" => fit_cell(&wish.text),
-            "wishes-column-category" => buying::category(lang(), wish.category.as_str()),
-            "column-where" => wish.area,
-            "column-until" => wish.until,
-            "column-state" => translate_term("wishes-state", if is_only_sent { "sent" } else { wish.state.as_str() }),
-            "wishes-column-sent" => wish.markets.iter().chain(&wish.sent_to).join(", "),
-        }
-    })?;
-
-    for wish in &wishes {
-        let unfinished = wish.choice.iter().filter(|choice| {
-            choice.state != ChoiceState::Lent && choice.state != ChoiceState::Noted
-        });
-        let lines = unfinished.map(lines::choice);
-        for line in lines.chain(lines::problems(&wish.waits_for)) {
-            print(&labelled(short_id(&wish.intent), line))?;
-        }
+async fn close(session: &Session, id: String) -> CliResult {
+    let wish = session.call_or_print_json(CloseWish::new(id)).await?;
+    print_message("wishes-closed")?;
+    if !wish.markets.is_empty() {
+        print_message(msg!("wishes-closing", markets = wish.markets.join(", ")))?;
     }
-
-    print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
+fn wish_row(wish: &WishJson) -> Row {
+    let is_only_sent =
+        wish.state == WishState::Published && wish.markets.is_empty() && !wish.sent_to.is_empty();
+    let state = if is_only_sent {
+        translate("wishes-state-sent")
+    } else {
+        translate_term("wishes-state", &wish.state)
+    };
+    let pending_markets = wish.waits_for.iter().map(|usage| &usage.market).join(", ");
+
+    row! {
+        "wishes-column-wish" => short_id(&wish.intent),
+        "column-what" => fit_cell(&wish.text),
+        "wishes-column-category" => buying::category(lang(), wish.category.as_str()),
+        "column-where" => wish.area,
+        "column-until" => wish.until,
+        "column-state" => state,
+        "wishes-column-sent" => wish.markets.iter().chain(&wish.sent_to).join(", "),
+        "wishes-column-unsent" => pending_markets,
+        "wishes-column-choice" => wish.choice.as_ref().map(choice_cell),
+    }
+}
+
+/// The chosen company, and the state of a choice that has not gone through.
+fn choice_cell(choice: &ChoiceJson) -> String {
+    let from = &choice.from;
+    match choice.state.known() {
+        _ if choice.is_cancelled() => translate(msg!("wishes-cell-cancelled", from)),
+        Some(ChoiceState::Queued) => translate(msg!("wishes-cell-pending", from)),
+        Some(ChoiceState::Failed) => translate(msg!("wishes-cell-failed", from)),
+        Some(ChoiceState::Lent | ChoiceState::Noted) | None => from.clone(),
+    }
+}
+
 /// Fetches the preview, and returns it with the request that sends exactly this.
-async fn previewed(
+async fn fetch_preview(
     session: &Session,
     args: &TellArgs,
     who: Option<String>,
 ) -> CliResult<(WishPreviewJson, TellRequest)> {
-    let lang = Some(lang().as_str().to_owned());
     let mut request = TellRequest {
         tell: args.tell.clone(),
         say: args.say.clone(),
         who,
-        lang,
+        lang: Some(lang().as_str().to_owned()),
         digest: None,
     };
     let preview = session
@@ -180,93 +168,73 @@ async fn previewed(
     Ok((preview, request))
 }
 
-/// Shows what leaves and asks. A program that gave `--yes` is shown nothing.
-pub(super) async fn confirmed(consent: Consent, lines: &[String], question: Message) -> CliResult {
-    consent.require_obtainable()?.preview(lines)?;
-    consent.confirm(question).await
-}
-
 async fn publish(session: &Session, args: TellArgs) -> CliResult {
-    let (preview, request) = previewed(session, &args, None).await?;
+    let (preview, request) = fetch_preview(session, &args, None).await?;
     let markets = preview
         .markets
         .iter()
-        .filter(|one| one.problem.is_none())
-        .map(|one| &one.market)
+        .filter(|usage| usage.problem.is_none())
+        .map(|usage| &usage.market)
         .join(", ");
+
     let mut lines = vec![translate(msg!("wishes-leaves-market", markets))];
-    lines.extend(need(&preview));
-    lines.extend(["wishes-stays-market", "wishes-market-sees"].map(translate));
-    lines.extend(lines::problems(&preview.markets));
-    confirmed(args.consent, &lines, "wishes-ask-publish".into()).await?;
+    lines.extend(disclosure_lines(&preview));
+    lines.push(translate("wishes-stays-market"));
+    lines.push(translate("wishes-market-sees"));
+    lines.extend(market_problems(&preview.markets));
+    confirm_preview(args.consent, &lines, "wishes-ask-publish".into()).await?;
 
     let wish = session
         .call_or_print_json(PublishWish::new(args.intent, request))
         .await?;
-    print_message(msg!(
-        if wish.markets.is_empty() {
-            "wishes-queued"
-        } else {
-            "wishes-published"
-        },
-        ..facts(&wish)
-    ))?;
-    print_lines(lines::problems(&wish.waits_for))?;
-    print_message(msg!("wishes-next-list", ..facts(&wish)))
+    if wish.markets.is_empty() {
+        print_message("wishes-queued")?;
+    } else {
+        print_message(msg!("wishes-now-at", markets = wish.markets.join(", ")))?;
+    }
+    print_lines(market_problems(&wish.waits_for))
 }
 
-/// One indented line for each thing that a wish tells.
-fn need(preview: &WishPreviewJson) -> Vec<String> {
-    let lang = lang();
-    let mut rows = vec![
-        (
-            translate("wishes-column-category"),
-            buying::category(lang, &preview.category),
-        ),
-        (translate("column-where"), preview.area.clone()),
-        (
-            translate("wishes-last-day"),
-            format_utc_day(&format!("{}T00:00:00Z", preview.last_day)),
-        ),
+/// One indented line for each detail that a wish discloses.
+fn disclosure_lines(preview: &WishPreviewJson) -> Vec<String> {
+    let category = buying::category(lang(), &preview.category);
+    let last_day = format_utc_day(&format!("{}T00:00:00Z", preview.last_day));
+    let mut lines = vec![
+        preview_line(&translate("wishes-column-category"), &category),
+        preview_line(&translate("column-where"), &preview.area),
+        preview_line(&translate("wishes-last-day"), &last_day),
     ];
 
-    rows.extend(
-        preview
-            .tells
-            .iter()
-            .map(|(path, value)| buying::describe_answer(lang, path, value)),
-    );
-    rows.extend(
-        preview
-            .says
-            .iter()
-            .map(|says| (translate("wishes-sentence"), safe_text(says))),
-    );
-    rows.iter()
-        .map(|(name, value)| lines::row(name, value))
-        .collect()
+    for (path, value) in &preview.tells {
+        let (label, answer) = buying::describe_answer(lang(), path, value);
+        lines.push(preview_line(&label, &answer));
+    }
+    if let Some(sentence) = &preview.says {
+        lines.push(preview_line(
+            &translate("wishes-sentence"),
+            &safe_text(sentence),
+        ));
+    }
+    lines
 }
 
+/// Sends a wish to one company: over Allod if it is connected, and otherwise as a letter.
 async fn send(session: &Session, args: SendArgs) -> CliResult {
-    let (preview, request) = previewed(session, &args.telling, Some(args.who.clone())).await?;
-    let to = facts!(peer = preview.to.as_text(), id = &args.telling.intent);
-    let published = msg!(
-        "wishes-also-published",
-        markets = preview.published_at.join(", "),
-        ..to
-    );
-    let warning = (!preview.published_at.is_empty()).then(|| translate(published));
+    let (preview, request) = fetch_preview(session, &args.telling, Some(args.who.clone())).await?;
+    let peer = preview.to.as_text();
+    let markets = preview.published_at.join(", ");
+    let warning = (!markets.is_empty()).then(|| msg!("wishes-also-published", markets, peer));
 
     // A letter leaves only when the user sends it, so nothing has to be asked.
     if preview.letter.is_none() {
-        let mut lines = vec![translate(msg!("wishes-leaves-peer", ..to))];
-        lines.extend(need(&preview));
-        lines.extend(lines::clauses(&preview.clauses));
+        let mut lines = vec![translate(msg!("wishes-leaves-peer", peer))];
+        lines.extend(disclosure_lines(&preview));
+        lines.extend(clause_lines(&preview.clauses));
         lines.push(translate("wishes-stays-peer"));
-        lines.extend(warning);
-        confirmed(args.telling.consent, &lines, msg!("wishes-ask-send", ..to)).await?;
+        lines.extend(warning.map(translate));
+        confirm_preview(args.telling.consent, &lines, msg!("wishes-ask-send", peer)).await?;
     } else if let Some(warning) = warning {
-        eprint_line_unless_json(&warning);
+        eprint_unless_json(warning);
     }
 
     let answer = session
@@ -274,30 +242,22 @@ async fn send(session: &Session, args: SendArgs) -> CliResult {
         .await?;
     let sent: WishSentJson = response::parse(&answer)?;
     if let Some(letter) = &sent.letter {
-        return write_letter(session, &args, letter).await;
+        return save_letter(session, &args, letter).await;
     }
 
     end_if_json(&answer)?;
-    print_delivery_statuses(&sent.told)?;
-    print_message(msg!("wishes-next-list", ..to))
+    print_delivery_statuses(&sent.told)
 }
 
-async fn write_letter(session: &Session, args: &SendArgs, letter: &Letter) -> CliResult {
-    let who = session
-        .call(ShowCompany::new(&args.who))
-        .await?
-        .who
-        .with_contract_addresses();
-    let files = letter_files::save(
-        letter,
-        args.to.as_deref(),
-        &company_letter_stem("wish", &who.company),
-        &[],
-    )?;
-    let via = WishChannel::Letter.into();
+/// Writes the letter to files, and shows it with advice on its address.
+async fn save_letter(session: &Session, args: &SendArgs, letter: &Letter) -> CliResult {
+    let company = session.call(ShowCompany::new(&args.who)).await?;
+    let who = company.who.with_contract_addresses();
+    let stem = company_letter_stem("wish", &who.company);
+    let files = letter_files::save(letter, args.to.as_deref(), &stem, &[])?;
 
     end_if_json(&WishSentJson {
-        via,
+        via: WishChannel::Letter.into(),
         files: files.clone(),
         told: Vec::new(),
         letter: None,

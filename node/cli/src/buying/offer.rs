@@ -14,13 +14,18 @@ use allod_messages::{buying, for_shell};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 
-use super::{intent::confirmed, lines};
+use super::{
+    lines::{choice_status, clause_lines, confirm_preview, market_problems, preview_line},
+    normalise_amount,
+    offer_row::{company_name, criterion_facts, offer_details, offer_row, price_notes},
+};
 use crate::{
     files::read_text_at_most,
     selling::{self, SellerCommand},
     terminal::{
-        CliError, CliResult, Consent, PagingArgs, Session,
+        CliError, CliResult, Consent, PagingArgs, Row, Session,
         formatting::{describe_selector, print_delivery_statuses},
+        row::print_table,
         screen::{
             lang, parse_or_print_json, print, print_lines, print_message, print_next_page_hint,
             translate, translate_applicable,
@@ -103,6 +108,7 @@ struct AcceptArgs {
     consent: Consent,
 }
 
+/// Runs an action of `offer`.
 pub async fn offer(session: &Session, args: OfferArgs) -> CliResult {
     match args.action {
         Action::Sell(command) => selling::run(session, command).await,
@@ -110,55 +116,47 @@ pub async fn offer(session: &Session, args: OfferArgs) -> CliResult {
         Action::Add(args) => add(session, args).await,
         Action::Accept(args) => accept(session, args).await,
         Action::Cancel { intent } => {
-            session
-                .call_and_report(CancelChoice::new(intent), "wishes-cancelled")
-                .await
+            let request = CancelChoice::new(intent);
+            session.call_and_report(request, "wishes-cancelled").await
         }
         Action::Remove { offer } => {
-            session
-                .call_and_report(RemoveTypedOffer { offer }, "wishes-removed")
-                .await
+            let request = RemoveTypedOffer { offer };
+            session.call_and_report(request, "wishes-removed").await
         }
         Action::Follow { who, category } => {
-            follow(
-                session,
-                FollowOffers::new(who).categories(category),
-                "wishes-follows",
-            )
-            .await
+            let request = FollowOffers::new(who).categories(category);
+            change_following(session, request, "wishes-follows").await
         }
         Action::Unfollow { who } => {
-            follow(session, UnfollowOffers::new(who), "wishes-unfollowed").await
+            change_following(session, UnfollowOffers::new(who), "wishes-unfollowed").await
         }
         Action::Followed(page) => {
-            session
-                .unpaged_listing(ListFollowed::new(), &page)
-                .print("wishes-follows-none", |one| {
-                    row! {
-                        "column-peer" => one.peer,
-                        "wishes-column-category" => categories(one),
-                        "wishes-column-offers" => one.offers,
-                    }
-                })
-                .await
+            let followed = session.unpaged_listing(ListFollowed::new(), &page);
+            followed.print("wishes-follows-none", followed_row).await
         }
-        Action::Block { domain } => block(session, BlockDomain { domain }, "wishes-blocked").await,
+        Action::Block { domain } => {
+            change_blocking(session, BlockDomain { domain }, "wishes-blocked").await
+        }
         Action::Unblock { domain } => {
-            block(session, UnblockDomain { domain }, "wishes-unblocked").await
+            change_blocking(session, UnblockDomain { domain }, "wishes-unblocked").await
         }
         Action::Blocked(page) => {
-            session
-                .unpaged_listing(ListBlocked::new(), &page)
-                .print(
-                    "wishes-blocked-none",
-                    |one| row! { "wishes-column-site" => one.domain },
-                )
-                .await
+            let blocked = session.unpaged_listing(ListBlocked::new(), &page);
+            let to_row = |site: &BlockedJson| row! { "wishes-column-site" => site.domain };
+            blocked.print("wishes-blocked-none", to_row).await
         }
     }
 }
 
-fn categories(followed: &FollowedJson) -> String {
+fn followed_row(followed: &FollowedJson) -> Row {
+    row! {
+        "column-peer" => followed.peer,
+        "wishes-column-category" => category_names(followed),
+        "wishes-column-offers" => followed.offers,
+    }
+}
+
+fn category_names(followed: &FollowedJson) -> String {
     followed
         .categories
         .iter()
@@ -166,27 +164,24 @@ fn categories(followed: &FollowedJson) -> String {
         .join(", ")
 }
 
-async fn follow(
+async fn change_following(
     session: &Session,
     request: impl Request<Answer = FollowedJson>,
-    done: &str,
+    success_id: &str,
 ) -> CliResult {
     let followed = session.call_or_print_json(request).await?;
-    print_message(msg!(
-        done,
-        peer = &followed.peer,
-        categories = categories(&followed)
-    ))?;
+    let categories = category_names(&followed);
+    print_message(msg!(success_id, peer = &followed.peer, categories))?;
     print_delivery_statuses(&followed.told)
 }
 
-async fn block(
+async fn change_blocking(
     session: &Session,
     request: impl Request<Answer = BlockedJson>,
-    done: &str,
+    success_id: &str,
 ) -> CliResult {
     let BlockedJson { domain } = session.call_or_print_json(request).await?;
-    print_message(msg!(done, domain))
+    print_message(msg!(success_id, domain))
 }
 
 async fn add(session: &Session, args: AddArgs) -> CliResult {
@@ -194,25 +189,19 @@ async fn add(session: &Session, args: AddArgs) -> CliResult {
         .file
         .map(|path| read_text_at_most(&path, FILE_MAX_BYTES as u64 + 1))
         .transpose()?;
-    let price = args.price.map(|price| lines::typed_amount(&price));
     let request = TypeOffer {
-        price,
+        price: args.price.as_deref().map(normalise_amount),
         file,
         current: args.current,
         ..TypeOffer::new(&args.intent, &args.from)
     };
-    let OfferIdJson { offer } = session.call_or_print_json(request).await?;
-    let facts = facts!(offer, from = args.from, id = args.intent);
 
-    print_message(msg!(
-        if args.current {
-            "wishes-typed-current"
-        } else {
-            "wishes-typed"
-        },
-        ..facts
-    ))?;
-    print_message(msg!("wishes-next-list", ..facts))
+    let OfferIdJson { offer } = session.call_or_print_json(request).await?;
+    if args.current {
+        print_message(msg!("wishes-typed-current", offer, from = args.from))
+    } else {
+        print_message(msg!("wishes-typed", offer, from = args.from))
+    }
 }
 
 async fn list(session: &Session, args: ListArgs) -> CliResult {
@@ -220,6 +209,8 @@ async fn list(session: &Session, args: ListArgs) -> CliResult {
         id: args.intent,
         offline: args.offline,
     };
+
+    // Unlike other listings, a comparison has members beside its items.
     let mut pages = session.unpaged_listing(request, &args.page);
     let items = pages.next_page().await?.unwrap_or_default();
     let mut answer = pages.metadata().clone();
@@ -227,68 +218,67 @@ async fn list(session: &Session, args: ListArgs) -> CliResult {
     if let Some(next) = pages.next_cursor() {
         answer["next"] = next.into();
     }
-
     let comparison: ComparisonJson = parse_or_print_json(&answer)?;
-    for offer in &comparison.items {
-        print(&format!("{}\n", lines::offer(offer).join("\n")))?;
-    }
 
-    let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
-    print_lines(comparison.usage.iter().map(lines::usage))?;
-    print_lines(
-        comparison
-            .typed_kwh
-            .map(|kwh| translate(msg!("wishes-usage-typed", kwh))),
-    )?;
-    print_lines(
-        buying::estimate_reasons(&comparison.items)
-            .into_iter()
-            .map(translate),
-    )?;
-    print_lines(lines::problems(&comparison.markets))?;
-    if comparison.blocked > 0 {
-        print_message(msg!("wishes-left-out", ..facts))?;
-    }
-
-    print_lines(comparison.wish.choice.iter().map(lines::choice))?;
-    let is_open = !comparison.wish.has_ended();
     if comparison.items.is_empty() {
-        print_message(msg!("wishes-offers-none", ..facts))?;
+        print_message("wishes-offers-none")?;
     }
+    print_table(&comparison.items, offer_row)?;
 
-    match comparison
-        .items
-        .iter()
-        .any(|offer| offer.eligible && !offer.current && offer.takes_terms != Some(false))
-    {
-        true if is_open => print_message(msg!("wishes-next-choose", ..facts))?,
-        false if is_open && comparison.items.len() < 2 => {
-            print_message(msg!("wishes-next-type", ..facts))?
-        }
-        _ => {}
+    let notes = comparison_notes(&comparison);
+    if !notes.is_empty() {
+        print("")?;
+        print_lines(notes)?;
     }
-
     print_next_page_hint(pages.next_cursor());
     Ok(())
 }
 
+/// What makes a comparison inexact or incomplete, then the state of the choice or the next command.
+fn comparison_notes(comparison: &ComparisonJson) -> Vec<String> {
+    let ComparisonJson { items, wish, .. } = comparison;
+    let mut notes = price_notes(items);
+    notes.extend(market_problems(&comparison.markets));
+    if comparison.blocked > 0 {
+        notes.push(translate(msg!(
+            "wishes-left-out",
+            count = comparison.blocked
+        )));
+    }
+    notes.extend(wish.choice.as_ref().map(choice_status));
+    if wish.has_ended() {
+        return notes;
+    }
+
+    let can_choose = items
+        .iter()
+        .any(|offer| offer.eligible && !offer.current && offer.takes_terms != Some(false));
+    if can_choose {
+        notes.push(translate("wishes-next-choose"));
+    } else if items.len() < 2 {
+        notes.push(translate(msg!("wishes-next-type", id = &wish.intent)));
+    }
+    notes
+}
+
 async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
-    let only = Some(args.only.clone()).filter(|only| !only.is_empty());
     let mut request = ChoiceRequest {
         wish: args.intent.clone(),
-        only,
+        only: (!args.only.is_empty()).then(|| args.only.clone()),
         terms: args.terms.clone(),
         digest: None,
     };
     let preview = session
         .call(PreviewChoice::new(&args.offer, request.clone()))
         .await?;
-    check_revealed(&preview, &args)?;
+    require_revealed_answers_named(&preview, &args)?;
 
-    // Otherwise the route refuses, and says what to do first.
-    if preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some()) {
-        let question = msg!("wishes-ask-choose", from = lines::seller(&preview.offer));
-        confirmed(args.consent, &what_leaves(&preview), question).await?;
+    // The node refuses a choice that is not ready, and says what to do first.
+    let is_ready =
+        preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some());
+    if is_ready {
+        let question = msg!("wishes-ask-choose", from = company_name(&preview.offer));
+        confirm_preview(args.consent, &choice_preview(&preview), question).await?;
     }
 
     request.wish = Some(preview.wish);
@@ -296,22 +286,19 @@ async fn accept(session: &Session, args: AcceptArgs) -> CliResult {
     let choice = session
         .call_or_print_json(ChooseOffer::new(preview.offer.offer, request))
         .await?;
-    print(&lines::choice(&choice))?;
-    print_message("wishes-outside")?;
+
+    print(&choice_status(&choice))?;
     if choice.state != ChoiceState::Queued {
         print_message(msg!(buying::next_step_id(&choice), peer = &choice.from))?;
     }
-    print_message("wishes-next-cancel")
+    Ok(())
 }
 
-/// Refuses unless `--only` names each delicate answer that the company would learn from its
+/// Refuses unless `--only` names each sensitive answer that the company would learn from its
 /// criteria.
-fn check_revealed(preview: &ChoicePreviewJson, args: &AcceptArgs) -> CliResult {
-    let Some(one) = preview
-        .reveals
-        .iter()
-        .find(|one| !args.only.contains(&one.answer))
-    else {
+fn require_revealed_answers_named(preview: &ChoicePreviewJson, args: &AcceptArgs) -> CliResult {
+    let mut revealed = preview.reveals.iter();
+    let Some(unnamed) = revealed.find(|criterion| !args.only.contains(&criterion.answer)) else {
         return Ok(());
     };
 
@@ -321,83 +308,108 @@ fn check_revealed(preview: &ChoicePreviewJson, args: &AcceptArgs) -> CliResult {
     } else {
         &args.only
     };
-    let paths = std::iter::once(&one.answer).chain(lent.iter().filter(|path| **path != one.answer));
-    let mut words = vec![format!("allod offer accept {}", preview.offer.offer)];
-    words.extend(paths.map(|path| format!("--only {}", for_shell(path))));
-    words.extend(
-        args.terms
-            .iter()
-            .map(|terms| format!("--terms {}", for_shell(terms))),
-    );
-    words.extend(
-        args.intent
-            .iter()
-            .map(|wish| format!("--intent {}", for_shell(wish))),
-    );
-    let facts = lines::revealed(&preview.offer, one);
+    let mut command = vec![
+        format!("allod offer accept {}", preview.offer.offer),
+        format!("--only {}", for_shell(&unnamed.answer)),
+    ];
+    for path in lent.iter().filter(|path| **path != unnamed.answer) {
+        command.push(format!("--only {}", for_shell(path)));
+    }
+    if let Some(terms) = &args.terms {
+        command.push(format!("--terms {}", for_shell(terms)));
+    }
+    if let Some(wish) = &args.intent {
+        command.push(format!("--intent {}", for_shell(wish)));
+    }
+
     Err(CliError::usage(msg!(
         "wishes-reveals-unnamed",
-        example = words.join(" "),
-        ..facts
+        example = command.join(" "),
+        from = company_name(&preview.offer),
+        ..criterion_facts(unnamed)
     )))
 }
 
-fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
+/// The offer in full, and all that choosing it lends or discloses.
+fn choice_preview(preview: &ChoicePreviewJson) -> Vec<String> {
     let offer = &preview.offer;
-    let facts = facts!(
-        from = lines::seller(offer),
-        purpose = &offer.purpose,
-        day = preview.until,
-        site = preview.site.as_text(),
-        markets = preview.markets.join(", ")
-    );
-    let mut lines = lines::offer(offer);
-    lines.extend(buying::estimate_reasons([offer]).into_iter().map(translate));
+    let mut lines = offer_details(offer);
+    lines.extend(price_notes(std::slice::from_ref(offer)));
 
     if offer.is_typed() {
-        lines.extend([
-            translate(msg!("wishes-typed-untold", ..facts)),
-            translate("wishes-page-choice-closes"),
-        ]);
-        return lines;
+        lines.push(translate(msg!(
+            "wishes-typed-untold",
+            from = company_name(offer)
+        )));
+        lines.push(translate("wishes-page-choice-closes"));
+    } else {
+        lines.extend(grant_lines(preview));
+        lines.extend(disclosure_lines(preview));
+        lines.push(translate("wishes-waits"));
     }
+    lines
+}
 
-    let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
-        (true, true) => "wishes-lends-nothing",
-        (true, false) => "wishes-lends-none-named",
-        (false, _) => "wishes-lends",
+/// The values that a choice lends, for how long, and under which terms.
+fn grant_lines(preview: &ChoicePreviewJson) -> Vec<String> {
+    let offer = &preview.offer;
+    let facts = facts!(
+        from = company_name(offer),
+        purpose = &offer.purpose,
+        day = preview.until
+    );
+    let heading_id = if !preview.values.is_empty() {
+        "wishes-lends"
+    } else if offer.asks.is_empty() {
+        "wishes-lends-nothing"
+    } else {
+        "wishes-lends-none-named"
     };
-    lines.push(translate(msg!(lends, ..facts)));
-    lines.extend(preview.values.iter().map(|field| {
+
+    let mut lines = vec![translate(msg!(heading_id, ..facts))];
+    for field in &preview.values {
         let (_, value) = buying::describe_answer(lang(), &field.path, &field.value);
-        lines::row(&describe_selector(&field.path), &value)
-    }));
+        lines.push(preview_line(&describe_selector(&field.path), &value));
+    }
     lines.extend(buying::later_changes_ids(&preview.values).map(|id| translate(msg!(id, ..facts))));
-    lines.extend(lines::clauses(&preview.clauses));
+    lines.extend(clause_lines(&preview.clauses));
+    lines
+}
+
+/// What the company, its website and the markets learn from a choice, besides what is lent.
+fn disclosure_lines(preview: &ChoicePreviewJson) -> Vec<String> {
+    let from = &company_name(&preview.offer);
+    let mut lines = Vec::new();
     if let Some(name) = &preview.introduced_as {
-        lines.push(translate(msg!("wishes-introduced", name, ..facts)));
+        lines.push(translate(msg!("wishes-introduced", name, from)));
     }
 
     let notes = [
-        ("wishes-learns-met", !offer.requires.is_empty()),
+        ("wishes-learns-met", !preview.offer.requires.is_empty()),
         ("wishes-asks-site", preview.site.is_some()),
         ("wishes-asks-markets", !preview.markets.is_empty()),
     ];
+    let facts = facts!(
+        from,
+        site = preview.site.as_text(),
+        markets = preview.markets.join(", ")
+    );
     lines.extend(translate_applicable(&notes, &facts));
-    for one in &preview.reveals {
+
+    for criterion in &preview.reveals {
         lines.push(translate(msg!(
             "wishes-reveals",
-            ..lines::revealed(offer, one)
+            from,
+            ..criterion_facts(criterion)
         )));
     }
-
-    lines.extend(preview.watched.iter().map(|one| {
-        translate(msg!(
+    for usage in &preview.watched {
+        let peer = usage.peer.as_text();
+        lines.push(translate(msg!(
             "wishes-watched",
-            market = &one.market,
-            peer = one.peer.as_text()
-        ))
-    }));
-    lines.push(translate("wishes-waits"));
+            market = &usage.market,
+            peer
+        )));
+    }
     lines
 }

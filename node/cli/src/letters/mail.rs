@@ -3,14 +3,14 @@
 use allod_api::{
     LetterJson, LetterReply, MailedRequestJson, MailingOutcome, SEND_DEADLINE, SendLetter,
 };
-use allod_messages::{letter_format::long_date, letters::wording, plain};
+use allod_messages::{letters::wording, plain};
 use clap::Args;
 
-use super::letter_of;
+use super::{details::format_day, parse_letter};
 use crate::terminal::{
     CliError, CliResult, Consent, Session,
     screen::{
-        eprint_line, eprint_lines, eprint_message, lang, parse_or_print_json, print, print_message,
+        eprint_line, eprint_lines, eprint_message, lang, parse_or_print_json, print_message,
         translate,
     },
 };
@@ -27,121 +27,94 @@ pub struct SendArgs {
 }
 
 /// Shows the mail with all that it encloses, asks, and sends it.
-pub async fn send(
-    session: &Session,
-    SendArgs {
-        request,
-        from,
-        again,
-        consent,
-    }: SendArgs,
-) -> CliResult {
-    let lang = lang();
-    // A person at the terminal is warned and asked. `--yes` alone does not answer that question.
-    let again = again || consent.will_prompt();
-    let draft = letter_of(
-        &session
-            .call_raw(
-                SendLetter::new(&request)
-                    .from(from)
-                    .again(again)
-                    .dry_run(true),
-            )
-            .await?,
-    )?;
+pub async fn send(session: &Session, args: SendArgs) -> CliResult {
+    let consent = args.consent;
+    // A person at the terminal is warned of a second copy and asked. `--yes` alone does not answer
+    // that question.
+    let may_resend = args.again || consent.will_prompt();
+    let dry_run = SendLetter::new(&args.request)
+        .from(args.from)
+        .again(may_resend)
+        .dry_run(true);
+    let draft = parse_letter(&session.call_raw(dry_run).await?)?;
+    let Some(outgoing) = draft.outgoing.clone() else {
+        return Err(CliError::internal("the answer has no mail"));
+    };
 
-    let outgoing = draft
-        .outgoing
-        .clone()
-        .ok_or_else(|| CliError::internal("the answer has no mail"))?;
-    let proceeding = &draft.proceeding;
-    let place = draft.proceeding.newest_letter_index();
     let from = outgoing.from.concat();
     let facts = facts!(from = &from, to = &outgoing.to);
     if consent.has_human_reader() {
-        let step = &proceeding.steps[place];
-        step.letter
-            .iter()
-            .for_each(|letter| eprint_line(&letter.text()));
-        for copy in proceeding.enclosures(place) {
-            eprint_line(&format!(
-                "{}\n\n{}",
-                translate("letter-mail-encloses"),
-                copy.text()
-            ));
-        }
-
-        eprint_lines(wording::warnings(&draft, lang, step));
-        eprint_lines(wording::mishap_note(&draft, lang));
+        eprint_mail(&draft);
         eprint_message(msg!("letter-mail-goes", ..facts));
     }
 
-    let question = match proceeding.outcome_at(&outgoing.to) {
-        _ if proceeding.is_in_doubt() => "letter-mail-ask-again",
+    let is_in_doubt = draft.proceeding.is_in_doubt();
+    let question = match draft.proceeding.outcome_at(&outgoing.to) {
+        _ if is_in_doubt => "letter-mail-ask-again",
         Some(MailingOutcome::Bounced) => "letter-mail-ask-same",
         _ => "letter-mail-ask",
     };
     consent.confirm(msg!(question, ..facts)).await?;
-    let asked = SendLetter::new(request)
+
+    let request = SendLetter::new(args.request)
         .from(from)
         .fingerprint(outgoing.fingerprint)
-        .again(proceeding.is_in_doubt());
-    let answer = session.call_raw_within(asked, SEND_DEADLINE).await?;
+        .again(is_in_doubt);
+    let answer = session.call_raw_within(request, SEND_DEADLINE).await?;
     let sent: MailedRequestJson = parse_or_print_json(&answer)?;
+    if sent.in_sent_folder {
+        print_message(msg!("letter-mail-sent", ..facts))
+    } else {
+        print_message(msg!("letter-mail-sent-no-copy", ..facts))
+    }
+}
 
-    print_message(msg!(
-        if sent.in_sent_folder {
-            "letter-mail-sent"
-        } else {
-            "letter-mail-sent-no-copy"
-        },
-        ..facts
-    ))?;
-    let view = letter_of(&answer)?;
-    print(&format!("{}.", wording::title(&view, lang)))?;
+/// Prints the newest letter on stderr, with its enclosures and its warnings.
+fn eprint_mail(draft: &LetterJson) {
+    let index = draft.proceeding.newest_letter_index();
+    let step = &draft.proceeding.steps[index];
+    if let Some(letter) = &step.letter {
+        eprint_line(&letter.text());
+    }
+    for enclosure in draft.proceeding.enclosures(index) {
+        eprint_message("letter-mail-encloses");
+        eprint_line(&format!("\n{}", enclosure.text()));
+    }
 
-    print(&wording::sentence(
-        &view,
-        lang,
-        "letter-how-replies",
-        view.standing.today,
-    ))
+    eprint_lines(wording::warnings(draft, lang(), step));
+    eprint_lines(wording::mishap_note(draft, lang()));
 }
 
 /// Shows a reply that may be a stranger's, and asks before it is filed.
 pub async fn confirm_reply(view: &LetterJson, reply: &LetterReply, consent: Consent) -> CliResult {
     if reply.sure || consent.yes {
         return Ok(());
-    } else if consent.has_human_reader() {
-        eprint_line(&lines(view, reply).join("\n"));
+    }
+    if consent.has_human_reader() {
+        eprint_lines(quote_reply(view, reply));
     }
     consent.confirm("letter-reply-ask").await
 }
 
 /// The lines that show a reply. A bar stands before its sender's words, so that they can't pass for
 /// Allod's.
-pub fn lines(view: &LetterJson, reply: &LetterReply) -> Vec<String> {
-    let lang = lang();
-    let mut lines = vec![format!(
-        "{}  {}",
-        long_date(reply.day().0, lang),
-        wording::reply_title(lang, reply)
-    )];
-    lines.extend(
-        wording::reply_notes(view, lang, reply)
-            .iter()
-            .map(|note| format!("  {note}")),
-    );
-    let words = [reply.subject.as_str(), ""]
+pub fn quote_reply(view: &LetterJson, reply: &LetterReply) -> Vec<String> {
+    let day = format_day(reply.day());
+    let mut lines = vec![format!("{day}  {}", wording::reply_title(lang(), reply))];
+    for note in wording::reply_notes(view, lang(), reply) {
+        lines.push(format!("  {note}"));
+    }
+
+    for line in [reply.subject.as_str(), ""]
         .into_iter()
-        .chain(reply.text.lines());
-    lines.extend(words.map(|line| format!("  | {}", plain(line)).trim_end().to_owned()));
+        .chain(reply.text.lines())
+    {
+        lines.push(format!("  | {}", plain(line)).trim_end().to_owned());
+    }
 
     if !reply.files.is_empty() {
-        lines.push(format!(
-            "  {}",
-            translate(msg!("letter-reply-files", files = reply.files.join(", ")))
-        ));
+        let files = translate(msg!("letter-reply-files", files = reply.files.join(", ")));
+        lines.push(format!("  {files}"));
     }
     lines
 }

@@ -6,10 +6,15 @@ use allod_api::{
 };
 use allod_messages::{letters::moving, plain};
 use clap::Args;
+use itertools::Itertools;
 
 use crate::terminal::{
-    CliResult, Consent, Session,
-    screen::{end_if_json, eprint_line, eprint_message, labelled, lang, print, translate},
+    CliResult, Consent, Row, Session,
+    row::print_table,
+    screen::{
+        end_if_json, eprint_line, eprint_message, labelled, lang, print, print_message,
+        print_paragraph, print_properties, translate,
+    },
 };
 
 #[derive(Args)]
@@ -51,123 +56,124 @@ struct StepOptions {
     cancel: bool,
 }
 
-pub async fn run(
-    session: &Session,
-    MovingArgs {
-        plan,
-        step,
-        consent,
-    }: MovingArgs,
-) -> CliResult {
-    let lang = lang().as_str();
-    let lines = [
-        ("street", plan.street),
-        ("postcode", plan.postcode),
-        ("city", plan.city),
-        ("country", plan.country),
-    ];
-    let address: AddressLines = lines
-        .into_iter()
-        .filter_map(|(name, text)| Some((name.to_owned(), text?)))
-        .collect();
-    let ticks = [
-        (step.told, Some(MoveTick::Told)),
-        (step.skip, Some(MoveTick::Skipped)),
-        (step.undo, None),
-    ];
+impl PlanOptions {
+    /// The lines of the new address that were given.
+    fn address(&self) -> AddressLines {
+        let lines = [
+            ("street", &self.street),
+            ("postcode", &self.postcode),
+            ("city", &self.city),
+            ("country", &self.country),
+        ];
+        lines
+            .into_iter()
+            .filter_map(|(name, text)| Some((name.to_owned(), text.clone()?)))
+            .collect()
+    }
+}
 
-    let view =
-        if let Some((who, tick)) = ticks.into_iter().find_map(|(who, tick)| Some((who?, tick))) {
-            session
-                .call(TickMove::new(who).tick(tick).lang(lang))
-                .await?
-        } else if step.cancel {
-            session.call(CancelMove::new().lang(lang)).await?
-        } else if plan.confirm || plan.on.is_some() || !address.is_empty() {
-            let request = PlanMove::new()
-                .address(address)
-                .on(plan.on.as_text())
-                .lang(lang)
-                .dry_run(true);
-            confirm(&session.call(&request).await?, consent).await?;
-            session.call(request.dry_run(false)).await?
+impl StepOptions {
+    /// The request that sets or removes a tick, if an option asks for one.
+    fn tick_request(&self) -> Option<TickMove> {
+        if let Some(who) = &self.told {
+            Some(TickMove::new(who).tick(Some(MoveTick::Told)))
+        } else if let Some(who) = &self.skip {
+            Some(TickMove::new(who).tick(Some(MoveTick::Skipped)))
         } else {
-            session.call(ShowMove::new().lang(lang)).await?
-        };
+            self.undo.as_ref().map(TickMove::new)
+        }
+    }
+}
+
+/// Changes the move as the options say. Without any, it prints the checklist.
+pub async fn run(session: &Session, args: MovingArgs) -> CliResult {
+    let lang = lang().as_str();
+    let address = args.plan.address();
+
+    let view = if let Some(request) = args.step.tick_request() {
+        session.call(request.lang(lang)).await?
+    } else if args.step.cancel {
+        session.call(CancelMove::new().lang(lang)).await?
+    } else if args.plan.confirm || args.plan.on.is_some() || !address.is_empty() {
+        let request = PlanMove::new()
+            .address(address)
+            .on(args.plan.on.as_text())
+            .lang(lang)
+            .dry_run(true);
+        confirm_plan(&session.call(&request).await?, args.consent).await?;
+        session.call(request.dry_run(false)).await?
+    } else {
+        let view = session.call(ShowMove::new().lang(lang)).await?;
+        end_if_json(&view)?;
+        return print_checklist(&view);
+    };
+
     end_if_json(&view)?;
-    print(&checklist(&view).join("\n"))
+    print(&summary(&view))
 }
 
 /// Says what changes, when and for whom, and asks.
-async fn confirm(view: &MoveJson, consent: Consent) -> CliResult {
+async fn confirm_plan(view: &MoveJson, consent: Consent) -> CliResult {
     if consent.require_obtainable()?.has_human_reader() {
-        eprint_line(&new_address(view));
+        let address = plain(&address_line(&view.pending));
+        eprint_line(&labelled(translate("moving-new"), address));
         eprint_message(moving::effect(view, lang()));
-        let followers = Vec::from_iter(view.items.iter().filter(|task| task.follows));
+
+        let followers = view.items.iter().filter(|task| task.follows).collect_vec();
         if !followers.is_empty() {
-            eprint_line(&labelled(translate("moving-followers"), names(&followers)));
+            eprint_line(&labelled(
+                translate("moving-followers"),
+                company_names(&followers),
+            ));
         }
-        let told = view.in_state(&[MoveTaskState::Outdated]);
-        if !told.is_empty() {
-            eprint_message(msg!("moving-announced", names = names(&told)));
+        let outdated = view.in_state(&[MoveTaskState::Outdated]);
+        if !outdated.is_empty() {
+            eprint_message(msg!("moving-announced", names = company_names(&outdated)));
         }
     }
     consent.confirm("moving-ask").await
 }
 
-fn names(tasks: &[&MoveTaskJson]) -> String {
-    Vec::from_iter(tasks.iter().map(|task| plain(&task.company))).join(", ")
+fn company_names(tasks: &[&MoveTaskJson]) -> String {
+    tasks.iter().map(|task| plain(&task.company)).join(", ")
 }
 
-fn new_address(view: &MoveJson) -> String {
-    labelled(translate("moving-new"), plain(&address_line(&view.pending)))
+/// The stage of the move and what is left to do, in one line.
+fn summary(view: &MoveJson) -> String {
+    if view.stage == MoveStage::Unplanned {
+        return translate("moving-none");
+    }
+    let title = translate(moving::title(view, lang()));
+    format!("{title}. {}", translate(moving::status(view)))
 }
 
-fn checklist(view: &MoveJson) -> Vec<String> {
-    let mut lines = Vec::new();
-    let is_planned = view.stage != MoveStage::Unplanned;
-    if is_planned {
-        lines.push(translate(moving::title(view, lang())));
-        if view.stage.is_pending() {
-            lines.push(new_address(view));
-        }
-        lines.extend([translate(moving::status(view)), String::new()]);
-    }
+fn print_checklist(view: &MoveJson) -> CliResult {
+    print_properties(&row! {
+        "column-state" => summary(view),
+        "moving-new" => view.stage.is_pending().then(|| address_line(&view.pending)),
+    })?;
+    print("")?;
+    print_table(&view.items, |task| task_row(task, view.stage))?;
 
-    for group in view.items.chunk_by(|one, next| one.role == next.role) {
-        let [title, needs] = moving::role_texts(group[0].role, lang());
-        lines.push(title);
-        if view.stage != MoveStage::Cancelled {
-            lines.push(format!("  {needs}"));
-        }
-
-        for task in group {
-            let handle = task.who.as_ref().unwrap_or(&task.id);
-            let name = plain(&if *handle == task.company {
-                handle.clone()
-            } else {
-                format!("{} [{handle}]", task.company)
-            });
-            let line = if is_planned {
-                labelled(name, translate(moving::task_state_id(task, view.stage)))
-            } else {
-                name
-            };
-            lines.push(format!("  - {line}"));
-            if task.state.is_open() {
-                lines.extend(task.needs.iter().map(|needs| format!("    {needs}")));
-            }
+    match view.stage {
+        MoveStage::Unplanned => print_paragraph("moving-how-plan"),
+        MoveStage::Restored | MoveStage::Edited => print_paragraph("moving-how-confirm"),
+        _ if view.open_tasks().next().is_none() => Ok(()),
+        MoveStage::Cancelled => print_paragraph("moving-how-tick"),
+        MoveStage::Waiting | MoveStage::Moved | MoveStage::Done => {
+            print_paragraph("moving-how-write")?;
+            print_message("moving-how-tick")
         }
     }
+}
 
-    let next: &[&str] = match view.stage {
-        MoveStage::Unplanned => &["moving-how-plan"],
-        MoveStage::Restored | MoveStage::Edited => &["moving-how-confirm", "moving-how-change"],
-        MoveStage::Waiting => &["moving-how-write", "moving-how-tick", "moving-how-change"],
-        _ if view.open_tasks().next().is_none() => &[],
-        MoveStage::Cancelled => &["moving-how-tick"],
-        MoveStage::Moved | MoveStage::Done => &["moving-how-write", "moving-how-tick"],
-    };
-    lines.extend(next.iter().map(|id| translate(*id)));
-    lines
+fn task_row(task: &MoveTaskJson, stage: MoveStage) -> Row {
+    let [group, _needs] = moving::role_texts(task.role, lang());
+    let is_planned = stage != MoveStage::Unplanned;
+    row! {
+        "moving-column-group" => group,
+        "moving-column-name" => task.company,
+        "column-peer" => task.who.as_ref().unwrap_or(&task.id),
+        "column-state" => is_planned.then(|| translate(moving::task_state_id(task, stage))),
+    }
 }

@@ -29,17 +29,16 @@ pub struct NoticeOptions {
 }
 
 impl NoticeOptions {
-    /// Asks for the kind and the number unless they are known, and shows the rule. The answer's
-    /// second half says whether a request over Allod would do.
-    pub async fn ask(
+    /// Asks for the kind and the number unless they are known, and shows the legal rule. Returns
+    /// the notice, and whether it may go over Allod.
+    pub async fn complete(
         &mut self,
         session: &Session,
-        RequestRight { who, text, .. }: &RequestRight,
+        request: &RequestRight,
         law: Option<Law>,
         consent: Consent,
     ) -> CliResult<(NoticeRequest, bool)> {
-        let lang = lang();
-        let known = session.call(ShowCancelling::new(who)).await?;
+        let known = session.call(ShowCancelling::new(&request.who)).await?;
         let kind = match self.kind {
             Some(kind) => kind,
             None => ask_kind(&known, consent).await?,
@@ -50,19 +49,11 @@ impl NoticeOptions {
             ..ContractNotice::default()
         };
 
-        if !is_json() && self.by.is_none() {
-            for by in contracts::ways_without_letter(&contract) {
-                let facts = facts!(peer = &known.company.company, who);
-                eprint_message(msg!(format!("letter-instead-{}", by.word()), ..facts));
-                eprint_message(msg!(
-                    "letter-how-instead",
-                    kind = kind.word(),
-                    by = by.word(),
-                    ..facts
-                ));
-            }
-
-            eprint_line(&contracts::rule_note(&contract, lang));
+        // With `--by`, the person reports a notice that is given already.
+        let needs_letter = self.by.is_none();
+        if needs_letter && !is_json() {
+            eprint_ways_without_letter(&contract, &known.company.company, &request.who);
+            eprint_line(&contracts::rule_note(&contract, lang()));
             if known.country.is_empty() && law.is_none() {
                 eprint_message("letter-how-country");
             }
@@ -71,30 +62,43 @@ impl NoticeOptions {
         if self.number.is_none() && !kind.is_tenancy() && known.contracts.len() <= 1 {
             self.number = known.company.number;
         }
-
-        if self.number.is_none() && text.is_empty() && self.by.is_none() && consent.will_prompt() {
-            let question = translate(if kind.is_tenancy() {
+        let is_unidentified = self.number.is_none() && request.text.is_empty();
+        if is_unidentified && needs_letter && consent.will_prompt() {
+            let question = if kind.is_tenancy() {
                 "letter-home"
             } else {
                 "letter-number"
-            });
-            self.number = Some(prompt::ask_line(labelled(question, "")).await?);
+            };
+            self.number = Some(prompt::ask_line(labelled(translate(question), "")).await?);
         }
 
-        let [reason, price] = [&self.reason, &self.price].map(|typed| typed.as_text().to_owned());
-        Ok((
-            NoticeRequest {
-                kind,
-                reason,
-                price,
-                by: self.by,
-            },
-            contracts::paper_ways(&contract).is_none() && self.by.is_none(),
-        ))
+        let notice = NoticeRequest {
+            kind,
+            reason: self.reason.as_text().to_owned(),
+            price: self.price.as_text().to_owned(),
+            by: self.by,
+        };
+        let may_go_direct = needs_letter && contracts::paper_ways(&contract).is_none();
+        Ok((notice, may_go_direct))
     }
 }
 
-/// A guess is never taken without an answer, since the wrong kind may give an invalid notice.
+/// Names the ways to cancel that the law provides besides a letter. `who` is the company as the
+/// person typed it.
+fn eprint_ways_without_letter(contract: &ContractNotice, company: &str, who: &str) {
+    for medium in contracts::ways_without_letter(contract) {
+        match medium {
+            Medium::Button => eprint_message(msg!("letter-instead-button", peer = company)),
+            Medium::Insurer => eprint_message(msg!("letter-instead-insurer", peer = company)),
+            Medium::Email | Medium::Post | Medium::Form | Medium::Hand => continue,
+        }
+        let kind = contract.kind.word();
+        eprint_message(msg!("letter-how-instead", who, kind, by = medium.word()));
+    }
+}
+
+/// Asks which kind of contract it is. A guess is never taken without an answer, since the wrong
+/// kind may give an invalid notice.
 async fn ask_kind(known: &CancellingJson, consent: Consent) -> CliResult<ContractKind> {
     let guess = known.guess.map(ContractKind::word).unwrap_or_default();
     let facts = facts!(peer = &known.company.company, guess = &guess);
@@ -102,28 +106,38 @@ async fn ask_kind(known: &CancellingJson, consent: Consent) -> CliResult<Contrac
         return Err(CliError::usage(msg!("letter-needs-kind", ..facts)));
     }
 
-    for word in ContractKind::value_variants()
-        .iter()
-        .map(|kind| kind.word())
-    {
+    for kind in ContractKind::value_variants() {
         eprint_line(&format!(
-            "  {word:13} {}",
-            translate(format!("letter-kind-{word}"))
+            "  {:13} {}",
+            kind.word(),
+            translate(kind_id(*kind))
         ));
     }
 
+    let question = translate(msg!("letter-ask-kind", ..facts));
     loop {
-        let typed =
-            prompt::ask_line(format!("{} ", translate(msg!("letter-ask-kind", ..facts)))).await?;
-        if let Ok(kind) = ContractKind::from_str(
-            if typed.trim().is_empty() {
-                &guess
-            } else {
-                typed.trim()
-            },
-            true,
-        ) {
+        let typed = prompt::ask_line(format!("{question} ")).await?;
+        let word = match typed.trim() {
+            "" => guess.as_str(),
+            word => word,
+        };
+        let ignore_case = true;
+        if let Ok(kind) = ContractKind::from_str(word, ignore_case) {
             return Ok(kind);
         }
+    }
+}
+
+/// The id of the message that describes a kind of contract.
+const fn kind_id(kind: ContractKind) -> &'static str {
+    match kind {
+        ContractKind::Subscription => "letter-kind-subscription",
+        ContractKind::Phone => "letter-kind-phone",
+        ContractKind::Energy => "letter-kind-energy",
+        ContractKind::Insurance => "letter-kind-insurance",
+        ContractKind::Health => "letter-kind-health",
+        ContractKind::Tenancy => "letter-kind-tenancy",
+        ContractKind::Furnished => "letter-kind-furnished",
+        ContractKind::Other => "letter-kind-other",
     }
 }

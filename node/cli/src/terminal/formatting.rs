@@ -6,7 +6,7 @@ use std::time::Duration;
 use allod_api::{FieldJson, MaybeTime, Text, ToldJson, value_text};
 use allod_formats::time_text;
 use allod_messages::delivery::{GROUPED, Progress};
-use allod_messages::{Lang, Message, answers, plain};
+use allod_messages::{Lang, Message, answers, insights::figures::parse_number, plain};
 use allod_protocol::{
     model::{
         answer::SOURCE_COMPUTED,
@@ -27,7 +27,7 @@ use jiff::tz::TimeZone;
 use super::{
     error::{CliError, CliResult},
     screen::{
-        format_local_time, join_with_hint, lang, print, print_message, translate,
+        format_local_time, join_with_hint, lang, locale, print, print_message, translate,
         translate_with_hint,
     },
 };
@@ -63,6 +63,20 @@ pub fn truncate(text: &str, max_chars: usize) -> String {
     match text.char_indices().nth(max_chars) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
+    }
+}
+
+/// Formats a decimal of an answer as money.
+pub fn format_money(amount: &str, currency: &str) -> String {
+    locale().money(parse_number(amount), currency)
+}
+
+/// Appends a question mark to a text that is a guess. An empty text stays empty.
+pub fn mark_guess(text: String, is_guess: bool) -> String {
+    if is_guess && !text.is_empty() {
+        text + "?"
+    } else {
+        text
     }
 }
 

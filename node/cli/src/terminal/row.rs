@@ -12,6 +12,16 @@ use super::{
 /// The cells of one row, each with the message id of its column.
 pub type Row = Vec<(&'static str, String)>;
 
+/// The columns that hold amounts. They are aligned to the right, so that their digits line up.
+const AMOUNT_COLUMNS: [&str; 6] = [
+    "column-amount",
+    "column-total",
+    "column-left-to-pay",
+    "column-former-price",
+    "column-year-before",
+    "column-change",
+];
+
 /// A value that a table can show. A missing one gives an empty cell.
 pub trait Cell {
     fn to_cell(&self) -> String;
@@ -51,15 +61,22 @@ pub fn tabulate<T>(items: impl IntoIterator<Item = T>, to_row: impl Fn(T) -> Row
 pub fn table_from_rows(mut rows: Vec<Row>) -> Table {
     rows.retain(|row| row.iter().any(|(_, cell)| !cell.is_empty()));
 
-    let headers = match rows.first() {
-        Some(row) => row.iter().map(|(column, _)| translate(column)).collect(),
+    let columns: Vec<&str> = match rows.first() {
+        Some(row) => row.iter().map(|(column, _)| *column).collect(),
         None => Vec::new(),
     };
     let cells = rows
         .into_iter()
         .map(|row| row.into_iter().map(|(_, cell)| cell).collect())
         .collect();
-    Table::new(headers, cells)
+
+    let mut table = Table::new(columns.iter().map(translate).collect(), cells);
+    for (index, column) in columns.iter().enumerate() {
+        if AMOUNT_COLUMNS.contains(column) {
+            table.align_right(index);
+        }
+    }
+    table
 }
 
 /// Prints items as a table on stdout, unless there are none.

@@ -25,9 +25,10 @@ use allod_messages::{Facts, Lang, Message, Messages, locale::Locale, plain};
 use allod_platform::terminal;
 use allod_protocol::model::{id::abbreviate_ids, purpose::Purpose};
 use comfy_table::{
-    Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets,
+    Attribute, Cell, CellAlignment, ColumnConstraint, ContentArrangement, Table as Drawn, Width,
+    presets,
 };
-use itertools::Itertools;
+use itertools::{Itertools, izip};
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use serde_json::Value;
@@ -76,6 +77,8 @@ enum Layout {
 pub struct Table {
     headers: Vec<String>,
     rows: Vec<Vec<String>>,
+    /// One for each column.
+    alignments: Vec<CellAlignment>,
 }
 
 impl Table {
@@ -85,9 +88,15 @@ impl Table {
     pub fn new(headers: Vec<String>, rows: Vec<Vec<String>>) -> Self {
         let sanitize = |cells: Vec<String>| cells.iter().map(|cell| plain(cell)).collect();
         Self {
+            alignments: vec![CellAlignment::Left; headers.len()],
             headers: sanitize(headers),
             rows: rows.into_iter().map(sanitize).collect(),
         }
+    }
+
+    /// Aligns the column with this index to the right.
+    pub fn align_right(&mut self, column: usize) {
+        self.alignments[column] = CellAlignment::Right;
     }
 
     /// Whether there are no rows.
@@ -131,13 +140,14 @@ impl Table {
     }
 
     fn without_empty_columns(mut self) -> Self {
-        let is_used = (0..self.headers.len())
-            .map(|column| self.rows.iter().any(|row| !row[column].is_empty()))
-            .collect_vec();
-
-        for cells in self.rows.iter_mut().chain([&mut self.headers]) {
-            let mut is_used = is_used.iter();
-            cells.retain(|_| is_used.next().copied().unwrap_or(true));
+        for column in (0..self.headers.len()).rev() {
+            if self.rows.iter().all(|row| row[column].is_empty()) {
+                self.headers.remove(column);
+                self.alignments.remove(column);
+                for row in &mut self.rows {
+                    row.remove(column);
+                }
+            }
         }
         self
     }
@@ -235,6 +245,7 @@ impl Screen {
         for (index, column) in drawn.column_iter_mut().enumerate() {
             let gap = if index + 1 == count { 0 } else { COLUMN_GAP };
             column.set_padding((0, gap));
+            column.set_cell_alignment(table.alignments[index]);
             let width_min = u16::try_from(widest_words[index])
                 .unwrap_or(u16::MAX)
                 .saturating_add(gap);
@@ -437,6 +448,15 @@ pub fn print_paragraph(message: impl Into<Message>) -> CliResult {
     print(&format!("\n{}", translate(message)))
 }
 
+/// Prints those of the notes that apply, below an empty line.
+pub fn print_notes(notes: &[(&str, bool)], facts: &Facts) -> CliResult {
+    let lines = translate_applicable(notes, facts);
+    if lines.is_empty() {
+        return Ok(());
+    }
+    print(&format!("\n{}", lines.join("\n")))
+}
+
 /// Renders a table as text.
 #[must_use]
 pub fn render_table(table: Table) -> String {
@@ -526,13 +546,17 @@ fn render_unwrapped(table: &Table) -> String {
         }
     });
 
+    let gap = " ".repeat(COLUMN_GAP.into());
     let mut lines = Vec::new();
     for cells in table.lines() {
         let mut line = String::new();
-        for (cell, width) in cells.iter().zip(&widths) {
-            let padding = width.saturating_sub(cell.width()) + usize::from(COLUMN_GAP);
-            line.push_str(cell);
-            line.push_str(&" ".repeat(padding));
+        for (cell, width, alignment) in izip!(cells, &widths, &table.alignments) {
+            let padding = " ".repeat(width.saturating_sub(cell.width()));
+            if *alignment == CellAlignment::Right {
+                line.extend([&padding, cell, &gap].map(String::as_str));
+            } else {
+                line.extend([cell, &padding, &gap].map(String::as_str));
+            }
         }
         lines.push(line.trim_end().to_owned());
     }
@@ -586,6 +610,23 @@ mod tests {
             "Who       Details\nb\u{fc}cherei  contact/me/city, contact/me/street\n\
              \u{672c}\u{5c4b}      contact/me/email[2J"
         );
+    }
+
+    #[test]
+    fn amounts_are_aligned_to_the_right_in_a_pipe_and_on_a_terminal() {
+        for columns in [None, Some(80)] {
+            let table = crate::terminal::row::tabulate(["€5.00", "€1,265.00"], |amount| {
+                row! {
+                    "column-purge" => "",
+                    "column-amount" => amount,
+                    "column-peer" => "shop",
+                }
+            });
+            assert_eq!(
+                screen(Layout::Columns, columns).render_table(table),
+                "   Amount  Who\n    €5.00  shop\n€1,265.00  shop"
+            );
+        }
     }
 
     #[test]

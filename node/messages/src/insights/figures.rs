@@ -165,17 +165,6 @@ impl<'s> Series<'s> {
     }
 }
 
-/// The day of a contract's next payment. A day that has passed is named as such, since the
-/// statements may be old.
-pub fn next_payment_text(locale: &Locale, contract: &ContractJson) -> String {
-    let text = locale.date_text(parse_day(&contract.to));
-    if parse_day(&contract.to) < locale.day_ahead(0) {
-        locale.text(msg!("insights-was-expected", day = text))
-    } else {
-        text
-    }
-}
-
 /// The screen of a contract's payments.
 pub fn payments_url(contract: &ContractJson) -> Url {
     Url::new("/payments").with_param("contract", &contract.record)

@@ -1,0 +1,257 @@
+//! An offer as a row of the comparison, and in full for the preview of a choice.
+
+use allod_api::{
+    CheckedBy, ComparedJson, OfferAmount, OfferNumber, OptionalWord, RequirementJson, TariffJson,
+    TariffRateJson, Text, value_text,
+};
+use allod_formats::{offer::facts, text::registered_domain};
+use allod_messages::{
+    Facts,
+    buying::{describe_answer, estimate_reasons, format_number, with_zone},
+    plain, quotable,
+};
+use allod_protocol::model::{market::Category, value::Type};
+use itertools::Itertools;
+use serde_json::Value;
+use strum::IntoEnumIterator;
+
+use super::lines::preview_line;
+use crate::terminal::{
+    Row,
+    formatting::{describe_selectors, short_id},
+    screen::{lang, locale, translate, translate_applicable},
+};
+
+/// The columns by which offers are compared.
+pub fn offer_row(offer: &ComparedJson) -> Row {
+    let money = |amount: &OfferAmount| locale().money(amount.number, &amount.currency);
+    let price = match offer.price.as_ref().map(money) {
+        Some(price) if offer.estimated => translate(msg!("wishes-cell-about", price)),
+        Some(price) => price,
+        None => translate("wishes-page-no-price"),
+    };
+
+    row! {
+        "wishes-column-offer" => short_id(&offer.offer),
+        "wishes-column-company" => company_name(offer),
+        "wishes-column-name" => (offer.name != offer.from).then(|| quoted(&offer.name)),
+        "wishes-column-price" => price,
+        "wishes-column-saving" => offer.saves.as_ref().map(money),
+        "wishes-column-asks" => (!offer.is_typed()).then(|| describe_selectors(&offer.asks)),
+        "wishes-column-terms" => offer.takes_terms.map(yes_or_no),
+        "wishes-column-notes" => caveats(offer),
+    }
+}
+
+/// All that is known of an offer, one property a line.
+pub fn offer_details(offer: &ComparedJson) -> Vec<String> {
+    let requirements = offer.requires.iter().map(describe_criterion).join(", ");
+    let mut properties = offer_row(offer);
+    properties.extend(row! {
+        "wishes-page-row-price" => price_breakdown(&offer.tariff),
+        "wishes-page-row-criteria" => requirements,
+        "column-expires" => offer.valid,
+    });
+
+    let mut lines = properties
+        .iter()
+        .filter(|(_, value)| !value.is_empty())
+        .map(|(label_id, value)| preview_line(&translate(*label_id), value))
+        .collect_vec();
+    for (name, value) in &offer.facts {
+        lines.push(fact_line(name, value, &offer.tariff.currency));
+    }
+    lines.extend(origin_note(offer));
+    lines
+}
+
+/// Names the company. A registered domain comes first, so that `bank.example.thief.example` does
+/// not read as the bank's.
+pub fn company_name(offer: &ComparedJson) -> String {
+    let from = plain(&offer.from);
+    match registered_domain(&from) {
+        Some(registered) if offer.checked_by.is_some() && *registered != from => {
+            format!("{registered} ({from})")
+        }
+        _ => from,
+    }
+}
+
+/// Says why prices are missing or estimated, with each reason once.
+pub fn price_notes(offers: &[ComparedJson]) -> Vec<String> {
+    let missing = offers.iter().filter_map(unpriced_reason_id).unique();
+    let estimated = estimate_reasons(offers).into_iter().map(translate);
+    missing.map(translate).chain(estimated).collect()
+}
+
+fn unpriced_reason_id(offer: &ComparedJson) -> Option<&'static str> {
+    Some(match offer.unpriced_because.as_deref()? {
+        "no_readings" => "wishes-unpriced-no-readings",
+        "no_off_peak" => "wishes-unpriced-no-off-peak",
+        "unknown_zone" => "wishes-unpriced-unknown-zone",
+        "two_clocks" => "wishes-unpriced-two-clocks",
+        "out_of_range" => "wishes-unpriced-out-of-range",
+        _ => return None,
+    })
+}
+
+/// What a reader must know besides the price, in a few words each.
+fn caveats(offer: &ComparedJson) -> Vec<String> {
+    let is_verified = offer.is_typed() || offer.checked_by.is(CheckedBy::Me);
+    let flags = [
+        ("wishes-cell-current", offer.current),
+        ("wishes-cell-over-max", offer.over_max),
+        ("wishes-cell-omits-kwh", offer.omits_kwh),
+        ("wishes-cell-other-currency", offer.other_currency),
+        ("wishes-cell-unverified", !is_verified),
+    ];
+    let mut caveats = translate_applicable(&flags, &Facts::none());
+
+    for criterion in offer.requires.iter().filter(|criterion| !criterion.met) {
+        let id = match criterion.because.as_deref() {
+            Some("missing" | "unknown" | "other_currency") => "wishes-cell-unchecked",
+            _ => "wishes-cell-unmet",
+        };
+        caveats.push(translate(msg!(
+            id,
+            criterion = describe_criterion(criterion)
+        )));
+    }
+    caveats
+}
+
+/// Says where an offer comes from, and who has checked the company's name.
+fn origin_note(offer: &ComparedJson) -> Vec<String> {
+    let is_from_peer = offer.peer.is_some();
+    let origins = [
+        ("wishes-offer-typed", offer.is_typed()),
+        (
+            "wishes-offer-of-peer",
+            is_from_peer && offer.checked_by.is_some(),
+        ),
+        (
+            "wishes-offer-unchecked",
+            is_from_peer && offer.checked_by.is_none(),
+        ),
+        (
+            "wishes-offer-by-market",
+            offer.checked_by.is(CheckedBy::Market),
+        ),
+        (
+            "wishes-offer-by-me",
+            !is_from_peer && offer.checked_by.is(CheckedBy::Me),
+        ),
+    ];
+    translate_applicable(&origins, &facts!(peer = offer.peer.as_text()))
+}
+
+/// The parts of a price. A single payment has none.
+fn price_breakdown(tariff: &TariffJson) -> Vec<String> {
+    if tariff.kwh.is_none() && tariff.monthly.is_zero() {
+        return Vec::new();
+    }
+
+    let mut parts = Vec::new();
+    let money = |number: &OfferNumber| locale().money(number.0, &tariff.currency);
+    if !tariff.once.is_zero() {
+        parts.push(msg!("wishes-price-once", price = money(&tariff.once)));
+    }
+    if !tariff.monthly.is_zero() {
+        parts.push(msg!("wishes-price-monthly", price = money(&tariff.monthly)));
+    }
+    if let Some(kwh) = &tariff.kwh {
+        parts.push(msg!("wishes-price-kwh", price = money(kwh)));
+    }
+    for rate in &tariff.rates {
+        let when = rate_period(rate, tariff.zone.as_deref());
+        parts.push(msg!("wishes-price-rate", when, price = money(&rate.kwh)));
+    }
+    parts.into_iter().map(translate).collect()
+}
+
+/// The weekdays and the hours in which a rate applies.
+fn rate_period(rate: &TariffRateJson, zone: Option<&str>) -> String {
+    let hours = if rate.is_by_meter() {
+        translate("wishes-price-meter")
+    } else {
+        with_zone(lang(), plain(&rate.hours), zone)
+    };
+
+    // Monday is day 1.
+    let weekdays = translate("wishes-weekdays");
+    let weekday = |day: &u8| weekdays.split('|').nth(usize::from(day.checked_sub(1)?));
+    rate.days
+        .iter()
+        .filter_map(weekday)
+        .chain([hours.as_str()])
+        .join(" ")
+}
+
+fn describe_criterion(criterion: &RequirementJson) -> String {
+    translate(msg!("wishes-criterion", ..criterion_facts(criterion)))
+}
+
+/// The facts of a message about a criterion: the answer's `label`, and the range that is `wanted`.
+pub fn criterion_facts(criterion: &RequirementJson) -> Facts {
+    let mut wanted = Vec::new();
+    if let Some(min) = &criterion.min {
+        wanted.push(translate(msg!(
+            "wishes-needs-min",
+            number = format_number(lang(), min)
+        )));
+    }
+    if let Some(max) = &criterion.max {
+        wanted.push(translate(msg!(
+            "wishes-needs-max",
+            number = format_number(lang(), max)
+        )));
+    }
+
+    let required = criterion.is.as_ref().unwrap_or(&Value::Null);
+    let (label, value) = describe_answer(lang(), &criterion.answer, required);
+    // A text that is not the user's own answer can be anything.
+    if required.is_string() && !criterion.met {
+        wanted.push(quoted(&value));
+    } else if criterion.is.is_some() {
+        wanted.push(value);
+    }
+    facts!(label, wanted = wanted.join(", "))
+}
+
+/// One of the facts that a company states. Each text is quoted, and so is a name that no category
+/// knows.
+fn fact_line(name: &str, value: &Value, currency: &str) -> String {
+    let known = Category::iter()
+        .flat_map(facts::for_category)
+        .find(|fact| fact.name == name);
+    let is_amount = known.is_some_and(|fact| fact.of == Type::Decimal);
+    let is_number = |text: &str| text.bytes().all(|byte| b"0123456789.-".contains(&byte));
+
+    let written = value_text(value);
+    let value = match value {
+        Value::Bool(is_true) => yes_or_no(*is_true),
+        Value::String(text) if !is_number(text) => quoted(text),
+        _ if is_amount => match written.parse() {
+            Ok(number) => locale().money(number, currency),
+            Err(_) => format_number(lang(), plain(&format!("{written} {currency}"))),
+        },
+        _ => plain(&written),
+    };
+
+    match known {
+        Some(fact) => preview_line(fact.label(lang()), &value),
+        None => format!(
+            "  {}",
+            translate(msg!("wishes-offer-adds", name = quotable(name), value))
+        ),
+    }
+}
+
+fn yes_or_no(is_true: bool) -> String {
+    translate(if is_true { "page-yes" } else { "page-no" })
+}
+
+/// A stranger's text, in quotation marks that it can't close.
+fn quoted(text: &str) -> String {
+    translate(msg!("wishes-quoted", text = quotable(text)))
+}
