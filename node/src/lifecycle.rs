@@ -5,7 +5,8 @@ use std::{sync::OnceLock, time::Duration};
 use allod_api::{
     ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, NodeReach,
     OpenPage, OpenedJson, PeerCounts, ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus,
-    StatusJson, Stop, StoppedJson, StoreJson, Time, Unlock, VaultJson, VaultState, Word,
+    StatusJson, Stop, StoppedJson, StoreJson, Time, Unlock, VaultJson, VaultProtection, VaultState,
+    Word,
 };
 use allod_app::{
     pairing::routes::LastViews,
@@ -301,7 +302,11 @@ async fn unlock(
 async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson> {
     let old = parse_key(request.old, request.phrase)?;
     let new = request.next.map(Secret::into_zeroizing);
-    let protection = if new.is_some() { "passphrase" } else { "none" }.to_owned();
+    let protection = if new.is_some() {
+        VaultProtection::Passphrase
+    } else {
+        VaultProtection::None
+    };
 
     let page = page_of(&api);
     api.node()
@@ -315,7 +320,9 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
             Ok(())
         })
         .await?;
-    Ok(ProtectionJson { protection })
+    Ok(ProtectionJson {
+        protection: protection.into(),
+    })
 }
 
 async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use allod_api::{Items, LimitJson, ListLimits};
+use allod_api::{Items, LimitJson, LimitKind, ListLimits};
 use allod_app::{
     index,
     server::{Api, Reply, Routes},
@@ -26,28 +26,28 @@ pub fn routes() -> Routes {
 /// The limits that this node or shard has reached.
 async fn collect_reached_limits(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     let mut limits = Vec::new();
-    let mut add = |limit: &str, name: String| {
+    let mut add = |limit: LimitKind, name: String| {
         limits.push(LimitJson {
-            limit: limit.to_owned(),
+            limit: limit.into(),
             name,
         });
     };
 
     for reached in api.output(command::LimitsReached {}).await? {
-        add(reached.limit.as_str(), reached.peer.unwrap_or_default());
+        add(reached.limit.into(), reached.peer.unwrap_or_default());
     }
     for market in api.node().limited_markets().await {
-        add("market", market.to_string());
+        add(LimitKind::Market, market.to_string());
     }
 
     let now = api.now();
     let is_mail_refused =
         attachments::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
     if is_mail_refused {
-        add("mail", String::new());
+        add(LimitKind::Mail, String::new());
     }
     if index::peek(api, Index::is_over_budget) == Some(true) {
-        add("search", String::new());
+        add(LimitKind::Search, String::new());
     }
     Ok(limits)
 }

@@ -113,6 +113,16 @@ states! {
     }
 }
 
+states! {
+    /// What an ask goes beyond.
+    pub enum AskFlag {
+        /// What its purpose usually needs.
+        Purpose = "purpose",
+        /// What the peer has asked for before.
+        Before = "before",
+    }
+}
+
 json_structs! {
     /// One ask.
     #[derive(Clone)]
@@ -168,7 +178,7 @@ json_structs! {
     pub struct AskFlagJson {
         /// `purpose`: its purpose does not usually need these. `before`: the peer has not asked for
         /// these before.
-        beyond: String,
+        beyond: Word<AskFlag> as String,
         selectors: Vec<String>,
     }
 

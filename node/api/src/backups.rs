@@ -1,6 +1,6 @@
 //! Downloading a backup, the daily backups to a folder, and the backup at a market.
 
-use crate::{Raw, Time, Word};
+use crate::{Raw, Time, Word, placeholder_id};
 
 /// The header of a downloaded backup that says how many records are in it.
 pub const BACKUP_RECORDS_HEADER: &str = "allod-records";
@@ -147,8 +147,7 @@ impl MarketBackupJson {
             Word::Known(MarketBackupState::TooLarge) => "market-backup-too-large",
             Word::Known(MarketBackupState::Superseded) => "market-backup-superseded",
             Word::Known(MarketBackupState::Restored) => "market-backup-restored",
-            // A newer node's word has no message here, and is shown as this id.
-            Word::Unknown(word) => return format!("market-backup-{}", word.replace('_', "-")),
+            Word::Unknown(word) => return placeholder_id("market-backup", &word.replace('_', "-")),
         };
         id.to_owned()
     }

@@ -92,6 +92,11 @@ operations! {
     ) -> AcceptedDocumentsJson;
 }
 
+states! {
+    /// The categories of [`DOCUMENT_CATEGORIES`].
+    pub enum DocumentCategory { Bill = "bill", CreditNote = "credit_note", Other = "other" }
+}
+
 json_structs! {
     /// What `documents save` wrote.
     pub struct SavedFileJson {
@@ -225,7 +230,10 @@ impl DocumentJson {
     }
 
     pub fn is_bill_or_credit(&self) -> bool {
-        matches!(self.category.as_str(), "bill" | "credit_note")
+        matches!(
+            DocumentCategory::parse(&self.category),
+            Some(DocumentCategory::Bill | DocumentCategory::CreditNote)
+        )
     }
 
     pub fn due_day(&self) -> Option<Date> {
@@ -255,7 +263,8 @@ impl DocumentJson {
             .collect()
     }
 
-    /// The value of a field that can be corrected, as the API takes it.
+    /// The value of a field that can be corrected, as the API takes it. It is `None` if the field
+    /// is empty or unknown.
     pub fn field_value(&self, name: &str) -> Option<&str> {
         match name {
             "amount" => self.amount.as_deref(),
@@ -271,7 +280,8 @@ impl DocumentJson {
             "reference" => self.reference.as_deref(),
             "iban" => self.iban.as_deref(),
             "direct_debit" => Some(if self.direct_debit { "true" } else { "false" }),
-            _ => Some(&self.category),
+            "category" => Some(&self.category),
+            _ => None,
         }
     }
 }
@@ -346,4 +356,20 @@ json_enums! {
 /// Whether a sender writes through a mailing service, at which anybody can choose the same name.
 pub fn is_shared_sender(sender: &str) -> bool {
     sender.contains(" via @") || allod_formats::import::mail::is_mailing_service(sender)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unknown_field_of_a_document_has_no_value() {
+        let document = DocumentJson {
+            category: "bill".to_owned(),
+            ..DocumentJson::default()
+        };
+
+        assert_eq!(document.field_value("category"), Some("bill"));
+        assert_eq!(document.field_value("colour"), None);
+    }
 }

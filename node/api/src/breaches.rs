@@ -6,8 +6,9 @@ use allod_protocol::{
     exchanges::{breach::BreachView, rules::category_of},
     model::time::Timestamp,
 };
+use strum::IntoEnumIterator;
 
-use crate::{DoneJson, Items, OrText, Time, ToldJson, to_texts};
+use crate::{DoneJson, Items, OrText, Time, ToldJson, Word, to_texts};
 
 operations! {
     /// Tells everybody whose lent fields a breach touches, also those who have left. After an
@@ -28,6 +29,17 @@ operations! {
 
     /// Marks a notice as dealt with.
     POST "/v1/breaches/{id}/done" CloseBreach[id] -> DoneJson;
+}
+
+states! {
+    /// What to watch out for after a breach, in the order in which it is shown. All but `Messages`
+    /// are named after the category of data that calls for them.
+    pub enum BreachAdvice {
+        Bank = "bank",
+        Identity = "identity",
+        Messages = "messages",
+        Others = "others",
+    }
 }
 
 json_structs! {
@@ -51,7 +63,7 @@ json_structs! {
         selectors: Vec<String>,
         still_lent: Vec<String>,
         /// What to watch out for: `messages`, `bank`, `identity` or `others`.
-        advice: Vec<String>,
+        advice: Vec<Word<BreachAdvice>> as Vec<String>,
         done: bool,
     }
 }
@@ -61,11 +73,13 @@ impl From<BreachView> for BreachJson {
         let breach = view.breach;
         let grants = breach.affected.iter().map(|(grant, _)| grant);
         let selectors = breach.affected.iter().map(|(_, selector)| selector);
-        let advice = selectors
-            .clone()
-            .map(category_of)
-            .filter(|sort| ["bank", "identity", "others"].contains(sort))
-            .chain(["messages"]);
+        let categories: BTreeSet<&str> = selectors.clone().map(category_of).collect();
+        let advice = BreachAdvice::iter()
+            .filter(|advice| {
+                *advice == BreachAdvice::Messages || categories.contains(advice.as_str())
+            })
+            .map(Word::Known)
+            .collect();
 
         Self {
             breach: view.id,
@@ -75,7 +89,7 @@ impl From<BreachView> for BreachJson {
             grants: distinct_texts(grants),
             selectors: distinct_texts(selectors),
             still_lent: distinct_texts(view.still_lent),
-            advice: distinct_texts(advice),
+            advice,
             text: breach.text,
             done: breach.is_done,
         }

@@ -155,6 +155,20 @@ states! {
     pub enum ChoiceState { Lent = "lent", Queued = "queued", Failed = "failed", Noted = "noted" }
 }
 
+states! {
+    /// Why the price of an offer is an estimate.
+    pub enum EstimateReason {
+        /// The readings of a few days were scaled up to a year.
+        FewDays = "few_days",
+        /// A rate begins in the middle of some readings.
+        CutReadings = "cut_readings",
+        /// Readings were spread evenly over their hours.
+        CoarseReadings = "coarse_readings",
+        /// The usage was typed in.
+        TypedUsage = "typed_usage",
+    }
+}
+
 json_structs! {
     /// One wish of ours.
     #[derive(Clone)]
@@ -372,7 +386,7 @@ json_structs! {
         /// Why it is: `few_days` were scaled up to a year, a rate begins in the middle of
         /// `cut_readings`, `coarse_readings` were spread evenly over their hours, or
         /// `typed_usage` stands in for readings.
-        estimated_because: Vec<String>,
+        estimated_because: Vec<Word<EstimateReason>> as Vec<String>,
         /// The price as the seller states it.
         tariff: TariffJson,
         /// What each month of the user's readings would have cost, oldest first, without what is

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use allod_protocol::model::time::Timestamp;
 use serde_json::{Map, Value};
 
-use crate::{Items, OrText, Time};
+use crate::{Items, OrText, Time, Word};
 
 operations! {
     /// All that passed, newest last. A company with more than 1,000 customers lists them one after
@@ -32,13 +32,18 @@ operations! {
     GET "/v1/verify" VerifyLogs { peer: Option<String> } -> VerifiedJson;
 }
 
+states! {
+    /// Which side wrote an entry: this node, or its peer.
+    pub enum EntryDirection { Sent = "sent", Received = "received" }
+}
+
 json_structs! {
     /// One entry of a log.
     pub struct EntryJson {
         at: Time,
         peer: String,
         /// `sent` or `received`.
-        direction: String,
+        direction: Word<EntryDirection> as String,
         log: String,
         seq: u64,
         kind: String,

@@ -128,7 +128,7 @@ impl MailboxState {
         !matches!(self, Self::Ok | Self::Reading)
     }
 
-    /// The id of its short name. With `-why`, that of the sentence about a failing mailbox.
+    /// The id of its short name.
     pub const fn message_id(self) -> &'static str {
         match self {
             Self::Ok => "mailbox-ok",
@@ -136,6 +136,16 @@ impl MailboxState {
             Self::LoginRefused => "mailbox-refused",
             Self::Untrusted => "mailbox-untrusted",
             Self::Unreachable => "mailbox-unreachable",
+        }
+    }
+
+    /// The id of the sentence that says why the mailbox is failing, if it is.
+    pub const fn failure_id(self) -> Option<&'static str> {
+        match self {
+            Self::Ok | Self::Reading => None,
+            Self::LoginRefused => Some("mailbox-refused-why"),
+            Self::Untrusted => Some("mailbox-untrusted-why"),
+            Self::Unreachable => Some("mailbox-unreachable-why"),
         }
     }
 }

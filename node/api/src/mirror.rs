@@ -69,8 +69,7 @@ impl MirrorJson {
         let lag_s = self.lag_s.max(other.lag_s);
         let database = self.database.clone();
 
-        let severity = |part: &Self| part.state.known().map(|state| state as u8);
-        let worse = if severity(&other) > severity(&self) {
+        let worse = if other.severity() > self.severity() {
             other
         } else {
             self
@@ -81,6 +80,19 @@ impl MirrorJson {
             lag_s,
             database,
             ..worse
+        }
+    }
+
+    /// How bad its state is. A newer shard's unknown state must not pass for a good one, and must
+    /// not hide the fault of a shard that is down.
+    fn severity(&self) -> u8 {
+        match self.state.known() {
+            Some(MirrorState::Current) => 0,
+            Some(MirrorState::Behind) => 1,
+            Some(MirrorState::Filling) => 2,
+            Some(MirrorState::Unreviewed) => 3,
+            None => 4,
+            Some(MirrorState::Down) => 5,
         }
     }
 }
@@ -94,5 +106,41 @@ json_structs! {
         /// The other shards that may still have rows there. Each confirms no further purge until it
         /// has removed them.
         waiting?: Vec<u8>,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unknown_state_of_a_shard_is_worse_than_all_but_down() {
+        for (known, expected) in [
+            ("current", "migrating"),
+            ("unreviewed", "migrating"),
+            ("down", "down"),
+        ] {
+            assert_eq!(
+                part(known).merge(part("migrating")).state.as_str(),
+                expected
+            );
+            assert_eq!(
+                part("migrating").merge(part(known)).state.as_str(),
+                expected
+            );
+        }
+    }
+
+    fn part(state: &str) -> MirrorJson {
+        MirrorJson {
+            state: Word::parse(state),
+            due: 0,
+            locked: 0,
+            lag_s: 0,
+            database: String::new(),
+            fault: None,
+            sqlstate: None,
+            left_copies: None,
+        }
     }
 }

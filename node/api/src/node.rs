@@ -86,30 +86,51 @@ states! {
     pub enum NodeRole { Writer = "writer", Standby = "standby" }
 }
 
+states! {
+    /// What protects the keys in a vault.
+    pub enum VaultProtection { Passphrase = "passphrase", None = "none" }
+}
+
 json_structs! {
     /// A limit of this node that was reached lately.
     pub struct LimitJson {
         /// `peer-budget`, `peer-log`, `market-share`, `counter`, `sessions`, `market`, `mail` or
         /// `search`.
-        limit: String,
+        limit: Word<LimitKind> as String,
         /// The peer that reached it, or the market that has it. Empty for the others.
         name: String,
     }
 }
 
+/// A limit that a node can reach. The first five are the engine's.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum LimitKind {
+    PeerBudget,
+    PeerLog,
+    MarketShare,
+    Counter,
+    Sessions,
+    Market,
+    Mail,
+    Search,
+}
+
+same_cases!(Limit => LimitKind: PeerBudget, PeerLog, MarketShare, Counter, Sessions);
+
 impl LimitJson {
     /// The id of the message that explains it.
     #[must_use]
     pub fn message_id(&self) -> &'static str {
-        match Limit::parse(&self.limit) {
-            Some(Limit::PeerBudget) => "limit-peer-budget",
-            Some(Limit::PeerLog) => "limit-peer-log",
-            Some(Limit::MarketShare) => "limit-market-share",
-            Some(Limit::Counter) => "limit-counter",
-            Some(Limit::Sessions) => "limit-sessions",
-            None if self.limit == "market" => "limit-market",
-            None if self.limit == "mail" => "limit-mail",
-            None => "limit-search",
+        match self.limit.known() {
+            Some(LimitKind::PeerBudget) => "limit-peer-budget",
+            Some(LimitKind::PeerLog) => "limit-peer-log",
+            Some(LimitKind::MarketShare) => "limit-market-share",
+            Some(LimitKind::Counter) => "limit-counter",
+            Some(LimitKind::Sessions) => "limit-sessions",
+            Some(LimitKind::Market) => "limit-market",
+            Some(LimitKind::Mail) => "limit-mail",
+            Some(LimitKind::Search) | None => "limit-search",
         }
     }
 }
@@ -220,7 +241,7 @@ json_structs! {
     /// How the vault is protected.
     pub struct ProtectionJson {
         /// `passphrase` or `none`.
-        protection: String,
+        protection: Word<VaultProtection> as String,
     }
 
     /// A link to the page of this node.

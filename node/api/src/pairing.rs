@@ -110,6 +110,16 @@ states! {
     }
 }
 
+states! {
+    /// Whether an invitation can still be accepted, or why not.
+    pub enum InvitationState {
+        Open = "open",
+        Used = "used",
+        Expired = "expired",
+        Cancelled = "cancelled",
+    }
+}
+
 json_structs! {
     /// A counter code whose company did not respond when it was scanned.
     pub struct RetryJson {
@@ -144,7 +154,7 @@ json_structs! {
         id: String,
         expires: Time,
         /// `open`, `used`, `expired` or `cancelled`.
-        state: String,
+        state: Word<InvitationState> as String = Word::parse(invitation.state),
     }
 
     /// What `POST /v1/pairings/{id}/confirm` takes.

@@ -2,7 +2,7 @@
 
 use allod_protocol::exchanges::rules::Flags;
 
-use crate::{AskFlagJson, DoneJson, Items, Time, to_texts};
+use crate::{AskFlag, AskFlagJson, DoneJson, Items, Time, to_texts};
 
 operations! {
     /// Adds a rule. It answers the asks that arrive from now on.
@@ -88,14 +88,14 @@ impl AskFlagJson {
     #[must_use]
     pub fn from_flags(flags: Flags) -> Vec<Self> {
         let groups = [
-            ("purpose", flags.beyond_purpose),
-            ("before", flags.beyond_before),
+            (AskFlag::Purpose, flags.beyond_purpose),
+            (AskFlag::Before, flags.beyond_before),
         ];
         groups
             .into_iter()
             .filter(|(_, selectors)| !selectors.is_empty())
             .map(|(beyond, selectors)| Self {
-                beyond: beyond.to_owned(),
+                beyond: beyond.into(),
                 selectors: to_texts(selectors),
             })
             .collect()

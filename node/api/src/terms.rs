@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::{AskWay, Items, Letter, OrText, Time, ToldJson, Word, convert_all};
+use crate::{AskWay, Items, Letter, OrText, Time, ToldJson, Word, convert_all, placeholder_id};
 
 operations! {
     /// The ready sets of terms, and our own.
@@ -198,8 +198,10 @@ impl ProposalJson {
             (Some(Countered), Some(AskWay::In)) => "terms-is-countered-in",
             (Some(Declined), Some(AskWay::Out)) => "terms-is-declined-out",
             (Some(Declined), Some(AskWay::In)) => "terms-is-declined-in",
-            // A newer node's word has no message here, and is shown as this id.
-            _ => return format!("terms-is-{}-{}", self.state, self.direction),
+            _ => {
+                let words = format!("{}-{}", self.state, self.direction);
+                return placeholder_id("terms-is", &words);
+            }
         };
         id.to_owned()
     }
@@ -347,8 +349,7 @@ impl TermsChoiceJson {
             Word::Known(TermsState::Announced) => "terms-under-announced",
             Word::Known(TermsState::Differs) => "terms-under-differs",
             Word::Known(TermsState::CannotSign) => "terms-under-cannot-sign",
-            // A newer node's word has no message here, and is shown as this id.
-            Word::Unknown(word) => return format!("terms-under-{}", word.replace('_', "-")),
+            Word::Unknown(word) => return placeholder_id("terms-under", &word.replace('_', "-")),
         };
         id.to_owned()
     }

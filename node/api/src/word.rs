@@ -125,6 +125,15 @@ impl<T: Words> Word<T> {
     }
 }
 
+/// What stands in for the message id of a word that has none, such as a newer node's.
+///
+/// No catalogue has this id, so the reader sees the id itself, which names the subject and the
+/// word.
+#[must_use]
+pub fn placeholder_id(subject: &str, word: &str) -> String {
+    format!("{subject}-{word}")
+}
+
 /// Compares a word that may be absent.
 pub trait OptionalWord<T> {
     /// Whether it is present and equal to `case`.

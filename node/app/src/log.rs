@@ -5,7 +5,7 @@
 
 use allod_api::{
     EntryJson, HeadJson, Items, LineJson, ReadLatest, ReadLog, ReadRecent, Time, VerifiedJson,
-    VerifyLogs,
+    VerifyLogs, Word,
 };
 use allod_core::limits::{PAGE_DEFAULT, PAGE_MAX};
 use allod_messages::{Facts, Lang, Messages};
@@ -54,7 +54,7 @@ pub fn entry_json(entry: EntryView) -> EntryJson {
     EntryJson {
         at: Time(entry.at),
         peer: entry.peer,
-        direction: entry.direction.into(),
+        direction: Word::parse(entry.direction),
         log: entry.log,
         seq: entry.seq,
         kind: entry.kind,

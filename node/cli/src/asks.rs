@@ -10,7 +10,7 @@ use allod_api::{
     SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
 };
 use allod_formats::time_text;
-use allod_messages::{for_shell, plain};
+use allod_messages::{for_shell, plain, terms::mode_id};
 use allod_protocol::{
     model::{
         limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
@@ -39,7 +39,7 @@ use crate::{
         screen::{
             eprint_line, eprint_lines, eprint_message, eprint_unless_json, is_json, print,
             print_lines, print_message, print_paragraph, print_properties, purpose_name,
-            render_table, show_table, translate, translate_term,
+            render_table, show_table, translate, translate_word,
         },
     },
     terms::terms_choice_lines,
@@ -217,18 +217,35 @@ fn detail_row(ask: &AskJson) -> Row {
     row! {
         "column-ask" => short_id(&ask.ask),
         "column-peer" => ask.peer,
-        "column-direction" => translate_term("ask-direction", &ask.direction),
+        "column-direction" => translate_word(&ask.direction, direction_id),
         "column-selectors" => format_selectors(ask),
         "column-purpose" => purpose_name(&ask.purpose),
         "recipients-column" => crate::recipients::join_names(&ask.recipients),
         "column-reason" => ask.reason,
         "column-benefit" => ask.benefit,
-        "column-mode" => translate_term("mode", &ask.mode),
+        "column-mode" => translate_word(&ask.mode, mode_id),
         "column-until" => format_end_time(&ask.until),
         "column-at" => ask.at,
-        "column-state" => translate_term("ask-state", &ask.state),
+        "column-state" => translate_word(&ask.state, state_id),
         "column-declined-because" => ask.declined_because,
         "column-grant" => short_id(&ask.grant),
+    }
+}
+
+const fn direction_id(direction: AskWay) -> &'static str {
+    match direction {
+        AskWay::In => "ask-direction-in",
+        AskWay::Out => "ask-direction-out",
+    }
+}
+
+const fn state_id(state: AskState) -> &'static str {
+    match state {
+        AskState::Open => "ask-state-open",
+        AskState::Granted => "ask-state-granted",
+        AskState::Partly => "ask-state-partly",
+        AskState::Declined => "ask-state-declined",
+        AskState::Withdrawn => "ask-state-withdrawn",
     }
 }
 
@@ -483,7 +500,10 @@ async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
         }
 
         let end = until.or(ask.until.timestamp());
-        let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
+        let mode = match &args.mode {
+            Some(typed) => &Word::parse(typed),
+            None => &ask.mode,
+        };
         let identity = match identity {
             Some(identity) => identity,
             None => descriptions::fetch_identity_description(session, &peer).await,

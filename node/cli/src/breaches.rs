@@ -1,7 +1,10 @@
 //! The commands `breach`, with which a company notifies its customers of a data breach, and
 //! `breaches`, which lists the notices that a person has received.
 
-use allod_api::{BreachJson, BreachToldJson, CloseBreach, ListBreaches, ReportBreach};
+use allod_api::{
+    BreachAdvice, BreachJson, BreachToldJson, CloseBreach, ListBreaches, ReportBreach, Word,
+    placeholder_id,
+};
 use allod_client::IMPORT_DEADLINE;
 use allod_messages::for_shell;
 use allod_protocol::step::command::Delivery;
@@ -131,11 +134,7 @@ fn print_breach(breach: &BreachJson) -> CliResult {
     );
     print_message(msg!("watching-reported", ..facts))?;
 
-    let advice = breach
-        .advice
-        .iter()
-        .map(|advice| format!("watching-advice-{advice}"))
-        .collect_vec();
+    let advice = breach.advice.iter().map(advice_id).collect_vec();
     let mut ids = vec!["watching-things", "watching-loans"];
     if breach.since.is_some() {
         ids.push("watching-since");
@@ -152,6 +151,17 @@ fn print_breach(breach: &BreachJson) -> CliResult {
         print(&format!("  {}", translate(msg!(id, ..facts))))?;
     }
     Ok(())
+}
+
+fn advice_id(advice: &Word<BreachAdvice>) -> String {
+    let id = match advice {
+        Word::Known(BreachAdvice::Bank) => "watching-advice-bank",
+        Word::Known(BreachAdvice::Identity) => "watching-advice-identity",
+        Word::Known(BreachAdvice::Messages) => "watching-advice-messages",
+        Word::Known(BreachAdvice::Others) => "watching-advice-others",
+        Word::Unknown(word) => return placeholder_id("watching-advice", word),
+    };
+    id.to_owned()
 }
 
 /// The command line that revokes these selectors from a peer, under whichever grants it has them.

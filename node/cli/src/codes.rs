@@ -2,7 +2,10 @@
 
 use std::path::PathBuf;
 
-use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReplaceCodes, ShowDomain, Text};
+use allod_api::{
+    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, RemoveCode, ReplaceCodes, ShowDomain, Text,
+    Word, placeholder_id,
+};
 use allod_protocol::model::{id::join_first_ids, refusal::Refusal};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
@@ -16,7 +19,7 @@ use crate::{
         formatting::{fit_cell, format_utc_day, safe_text, short_id},
         help_notes::HelpNotes,
         response,
-        screen::{end_if_json, is_json, print_message, purpose_name, translate, translate_term},
+        screen::{end_if_json, is_json, print_message, purpose_name, translate, translate_word},
     },
 };
 
@@ -106,10 +109,10 @@ async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliRes
 
     let mut lines = vec![
         translate(msg!("code-how", id = &code.id)),
-        translate(format!("code-reach-{}", code.reach)),
+        translate(reach_sentence_id(&code.reach)),
     ];
     if let Some(risk) = &code.risk {
-        lines.push(translate(format!("code-risk-{risk}")));
+        lines.push(translate(risk_sentence_id(risk)));
     }
     if let Some(id) = code.phones_message_id() {
         lines.push(translate(id));
@@ -117,6 +120,29 @@ async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> CliRes
 
     let caption = format!("{text}\n\n{}\n", lines.join("\n"));
     pictures.print(caption, "code-too-small")
+}
+
+fn reach_sentence_id(reach: &Word<CodeReach>) -> String {
+    let id = match reach {
+        Word::Known(CodeReach::Internet) => "code-reach-internet",
+        Word::Known(CodeReach::Market) => "code-reach-market",
+        Word::Known(CodeReach::Network) => "code-reach-network",
+        Word::Known(CodeReach::Computer) => "code-reach-computer",
+        Word::Known(CodeReach::Nowhere) => "code-reach-nowhere",
+        Word::Unknown(word) => return placeholder_id("code-reach", word),
+    };
+    id.to_owned()
+}
+
+fn risk_sentence_id(risk: &Word<CodeRisk>) -> String {
+    let id = match risk {
+        Word::Known(CodeRisk::Down) => "code-risk-down",
+        Word::Known(CodeRisk::OneShard) => "code-risk-one-shard",
+        Word::Known(CodeRisk::OneComputer) => "code-risk-one-computer",
+        Word::Known(CodeRisk::Market) => "code-risk-market",
+        Word::Unknown(word) => return placeholder_id("code-risk", word),
+    };
+    id.to_owned()
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> CliResult {
@@ -200,9 +226,9 @@ fn code_row(code: &CodeJson) -> Row {
         }
     }
 
-    let mut reach = translate_term("code-from", &code.reach);
+    let mut reach = translate_word(&code.reach, reach_label_id);
     if let Some(risk) = &code.risk {
-        reach = format!("{reach}, {}", translate_term("code-only", risk.as_str()));
+        reach = format!("{reach}, {}", translate_word(risk, risk_label_id));
     }
 
     row! {
@@ -211,5 +237,24 @@ fn code_row(code: &CodeJson) -> Row {
         "code-column-asks" => fit_cell(&asked.join(", ")),
         "column-purpose" => code.ask.as_ref().map(|ask| purpose_name(ask.purpose.as_text())),
         "code-column-reach" => reach,
+    }
+}
+
+const fn reach_label_id(reach: CodeReach) -> &'static str {
+    match reach {
+        CodeReach::Internet => "code-from-internet",
+        CodeReach::Market => "code-from-market",
+        CodeReach::Network => "code-from-network",
+        CodeReach::Computer => "code-from-computer",
+        CodeReach::Nowhere => "code-from-nowhere",
+    }
+}
+
+const fn risk_label_id(risk: CodeRisk) -> &'static str {
+    match risk {
+        CodeRisk::Down => "code-only-down",
+        CodeRisk::OneShard => "code-only-one-shard",
+        CodeRisk::OneComputer => "code-only-one-computer",
+        CodeRisk::Market => "code-only-market",
     }
 }

@@ -12,7 +12,7 @@ use allod_api::{
 };
 use allod_client::imports::{
     files::{Content, file_name_of},
-    survey::send_survey,
+    survey::{SurveyMode, send_survey},
 };
 use allod_core::failure::Failure;
 use allod_formats::import::mail::Survey;
@@ -517,7 +517,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> CliResult {
         if survey.mails == 0 {
             return Err(no_mail_error(&name));
         }
-        send_survey(&session.client, &name, &survey, None, false)
+        send_survey(&session.client, &name, &survey, None, SurveyMode::Store)
             .await
             .explain_error(session)?;
     }

@@ -1,6 +1,8 @@
 //! The `domain` command, which proves this node's domain or checks a company's.
 
-use allod_api::{CheckDomain, DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
+use allod_api::{
+    CheckDomain, DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain, placeholder_id,
+};
 use clap::Subcommand;
 
 use crate::{
@@ -71,12 +73,15 @@ async fn check_peer_domain(session: &Session, name: &str) -> CliResult {
 
 /// Prints the file that proves this node's domain, and whether it is published.
 fn print_own_domain(own: &OwnDomainJson) -> CliResult {
+    let state_id = match own.state.known() {
+        Some(DomainState::Proven) => "domain-own-proven",
+        Some(DomainState::Denied) => "domain-own-denied",
+        Some(DomainState::Unchecked) => "domain-own-unchecked",
+        _ => &placeholder_id("domain-own", own.state.as_str()),
+    };
+
     // Only the file goes to stdout, so that it can be redirected.
-    eprint_message(msg!(
-        format!("domain-own-{}", own.state),
-        site = &own.domain,
-        url = &own.url
-    ));
+    eprint_message(msg!(state_id, site = &own.domain, url = &own.url));
     print(&own.file)?;
 
     if own.state != DomainState::Proven {

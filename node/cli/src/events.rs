@@ -83,7 +83,7 @@ async fn watch(session: &Session, args: WatchArgs) -> CliResult {
 /// Formats an event as a sentence, which may use any member of the JSON object `members`.
 fn describe_event(event: &EventJson, mut members: Value) -> String {
     let name = safe_text(&event.event);
-    let id = format!("event-{}", name.replace('_', "-"));
+    let id = allod_messages::event_id(&name);
     let selectors = event.selectors.join(", ");
     members["selectors"] = selectors.as_str().into();
 

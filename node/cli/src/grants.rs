@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 use allod_api::{
     CopyAccess, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson,
     Lend, ListGrants, ListUses, OptionalWord, PreviewGrant, RevokedJson, ShowGrant, ShowPeer,
-    ToldJson, UsedJson, Word,
+    ToldJson, UsedJson, Word, placeholder_id,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
-use allod_messages::{Facts, for_shell};
+use allod_messages::{Facts, for_shell, terms::mode_id};
 use allod_protocol::{
     model::{
         answer::SOURCE_COMPUTED,
@@ -33,13 +33,13 @@ use crate::{
         formatting::{
             self, check_answer_mode, describe_subject, format_end_time, format_value_to_share,
             parse_duration_option, parse_purpose, print_delivery_statuses, print_with_hint,
-            short_id,
+            safe_text, short_id,
         },
         help_notes::HelpNotes,
         row::{print_table, tabulate},
         screen::{
             eprint_line, format_local_time, is_json, print, print_message, print_next_page_hint,
-            print_properties, purpose_name, render_table, show_table, translate, translate_term,
+            print_properties, purpose_name, render_table, show_table, translate, translate_word,
         },
     },
 };
@@ -122,7 +122,7 @@ async fn grant(session: &Session, args: GrantArgs) -> CliResult {
             &preview.items,
             &args.purpose,
             until,
-            mode,
+            &mode.map_or(Mode::Follow.into(), Word::parse),
             consent,
         )?;
     }
@@ -167,7 +167,7 @@ pub fn preview_grant(
     values: &[FieldJson],
     purpose: &str,
     until: Option<Timestamp>,
-    mode: Option<&str>,
+    mode: &Word<Mode>,
     consent: Consent,
 ) -> CliResult {
     let heading = translate(msg!("leaving", peer = recipient.name));
@@ -179,7 +179,7 @@ pub fn preview_grant(
         purpose = purpose_name(purpose)
     )));
     lines.push(match until {
-        None if mode == Some(Mode::Give.as_str()) => translate("gift-no-end"),
+        None if *mode == Mode::Give => translate("gift-no-end"),
         None => translate("leaving-no-end"),
         Some(until) => translate(msg!("leaving-until", until)),
     });
@@ -188,12 +188,12 @@ pub fn preview_grant(
     let is_computed = |field: &FieldJson| field.source == SOURCE_COMPUTED;
     let has_answer = values.iter().any(is_computed);
     let mode = if has_answer && values.iter().all(is_computed) {
-        "once"
+        &Word::Known(Mode::Once)
     } else {
-        mode.unwrap_or("follow")
+        mode
     };
     lines.push(translate(msg!(
-        format!("leaving-mode-{mode}"),
+        mode_sentence_id(mode),
         peer = recipient.name
     )));
     if has_answer {
@@ -206,6 +206,17 @@ pub fn preview_grant(
         return Ok(());
     }
     print(&text)
+}
+
+fn mode_sentence_id(mode: &Word<Mode>) -> String {
+    let id = match mode {
+        Word::Known(Mode::Follow) => "leaving-mode-follow",
+        Word::Known(Mode::Once) => "leaving-mode-once",
+        Word::Known(Mode::Reference) => "leaving-mode-reference",
+        Word::Known(Mode::Give) => "leaving-mode-give",
+        Word::Unknown(word) => return placeholder_id("leaving-mode", word),
+    };
+    id.to_owned()
 }
 
 /// Renders the first values of a preview as a table, and counts the rest.
@@ -305,24 +316,30 @@ fn detail_row(grant: &GrantJson) -> Row {
 
 /// Who lends or gives.
 fn describe_direction(grant: &GrantJson) -> String {
-    let family = if grant.is_gift() {
-        "gift-direction"
-    } else {
-        "direction"
+    let id = match &grant.direction {
+        Word::Known(GrantDirection::Given) if grant.is_gift() => "gift-direction-given",
+        Word::Known(GrantDirection::Held) if grant.is_gift() => "gift-direction-held",
+        Word::Known(GrantDirection::Given) => "direction-given",
+        Word::Known(GrantDirection::Held) => "direction-held",
+        Word::Unknown(word) => return safe_text(word),
     };
-    translate_term(family, &grant.direction)
+    translate(id)
 }
 
 /// Returns a grant's state in words, including which side ended it.
 fn describe_state(grant: &GrantJson) -> String {
-    let state = match grant.state.known() {
-        Some(GrantState::Revoked) if grant.is_gift() && grant.given_back => "refused",
-        Some(GrantState::Revoked) if grant.is_gift() => "stopped",
-        Some(GrantState::Revoked) if grant.given_back => "returned",
-        Some(GrantState::Expired) if grant.ended_early => "early",
-        _ => grant.state.as_str(),
+    let id = match grant.state.known() {
+        Some(GrantState::Active) => "grant-state-active",
+        Some(GrantState::Suspended) => "grant-state-suspended",
+        Some(GrantState::Revoked) if grant.is_gift() && grant.given_back => "grant-state-refused",
+        Some(GrantState::Revoked) if grant.is_gift() => "grant-state-stopped",
+        Some(GrantState::Revoked) if grant.given_back => "grant-state-returned",
+        Some(GrantState::Revoked) => "grant-state-revoked",
+        Some(GrantState::Expired) if grant.ended_early => "grant-state-early",
+        Some(GrantState::Expired) => "grant-state-expired",
+        None => return safe_text(&grant.state),
     };
-    translate_term("grant-state", state)
+    translate(id)
 }
 
 /// Returns whether the holder reported dropping its copy. The text never claims more than that
@@ -349,8 +366,24 @@ fn purge_label(grant: &GrantJson) -> String {
         return String::new();
     }
     match &grant.unconfirmed {
-        Some(reason) => translate_term("purge", reason.as_str()),
-        None => translate_term("purge", grant.purge.as_str()),
+        Some(reason) => translate_word(reason, unconfirmed_purge_id),
+        None => translate_word(&grant.purge, purge_state_id),
+    }
+}
+
+const fn unconfirmed_purge_id(reason: UnconfirmedPurge) -> &'static str {
+    match reason {
+        UnconfirmedPurge::Untold => "purge-untold",
+        UnconfirmedPurge::Heard => "purge-heard",
+        UnconfirmedPurge::Lost => "purge-lost",
+    }
+}
+
+const fn purge_state_id(state: PurgeState) -> &'static str {
+    match state {
+        PurgeState::None => "purge-none",
+        PurgeState::Awaited => "purge-awaited",
+        PurgeState::Confirmed => "purge-confirmed",
     }
 }
 
@@ -451,7 +484,7 @@ async fn show_grant(session: &Session, id: &str) -> CliResult {
         "column-selectors" => grant.selectors,
         "column-taken-back" => grant.taken_back,
         "column-purpose" => purpose_name(&grant.purpose),
-        "column-mode" => translate_term("mode", &grant.mode),
+        "column-mode" => translate_word(&grant.mode, mode_id),
         "column-from" => grant.from,
         "column-until" => format_end_time(&grant.until),
         lease_label => grant.lease_until,

@@ -6,7 +6,9 @@
 
 use std::collections::HashSet;
 
-use allod_api::{EntryJson, Items, LineJson, ReadLog, Request, VerifiedJson, VerifyLogs};
+use allod_api::{
+    EntryDirection, EntryJson, Items, LineJson, ReadLog, Request, VerifiedJson, VerifyLogs,
+};
 use allod_messages::{Facts, Lang};
 use allod_protocol::{model::refusal::Code, step::command::VerifiedView};
 use clap::Args;
@@ -21,7 +23,7 @@ use crate::terminal::{
     response,
     screen::{
         has_message, is_json, lang, print, print_json, print_message, require_stdout_open,
-        translate, translate_term,
+        translate, translate_word,
     },
 };
 
@@ -70,9 +72,16 @@ pub fn entry_row(entry: &EntryJson) -> Row {
     row! {
         "column-at" => entry.at,
         "column-peer" => entry.peer,
-        "column-way" => translate_term("way", &entry.direction),
+        "column-way" => translate_word(&entry.direction, direction_id),
         "column-what" => summary(entry),
         "column-seq" => entry.seq,
+    }
+}
+
+const fn direction_id(direction: EntryDirection) -> &'static str {
+    match direction {
+        EntryDirection::Sent => "way-sent",
+        EntryDirection::Received => "way-received",
     }
 }
 

@@ -171,14 +171,10 @@ async fn list(session: &Session, page: &PagingArgs) -> CliResult {
         }
     })?;
 
-    for account in mailboxes
-        .iter()
-        .filter(|account| account.state.is_failing())
-    {
-        print_with_hint(msg!(
-            format!("{}-why", account.state.message_id()),
-            mailbox = &account.mailbox
-        ))?;
+    for account in &mailboxes {
+        if let Some(id) = account.state.failure_id() {
+            print_with_hint(msg!(id, mailbox = &account.mailbox))?;
+        }
     }
 
     print_next_page_hint(pages.next_cursor());

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use allod_api::{
     MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, Request, SetMirror, ShowMirror, Text,
+    placeholder_id,
 };
 use allod_client::shards::format_shards;
 use allod_platform::file::others_can_read;
@@ -89,10 +90,15 @@ fn print_mirror(mirror: MirrorJson) -> CliResult {
             fault,
             sqlstate = mirror.sqlstate.as_text()
         ))?,
-        None if mirror.state == MirrorState::Unreviewed => {
-            print_with_hint("mirror-state-unreviewed")?
-        }
-        None => print_message(format!("mirror-state-{}", mirror.state))?,
+        None => match mirror.state.known() {
+            Some(MirrorState::Current) => print_message("mirror-state-current")?,
+            Some(MirrorState::Behind) => print_message("mirror-state-behind")?,
+            Some(MirrorState::Filling) => print_message("mirror-state-filling")?,
+            Some(MirrorState::Unreviewed) => print_with_hint("mirror-state-unreviewed")?,
+            Some(MirrorState::Down) | None => {
+                print_message(placeholder_id("mirror-state", mirror.state.as_str()))?
+            }
+        },
     }
 
     if mirror.due > 0 {

@@ -44,7 +44,7 @@ use crate::{
         screen::{
             eprint_message, has_message, is_json, lang, print, print_json, print_json_or_message,
             print_message, print_paragraph, print_properties, require_stdout_open, translate,
-            translate_term, translate_with_hint,
+            translate_term, translate_with_hint, translate_word,
         },
         service,
     },
@@ -311,7 +311,7 @@ fn status_properties(status: &StatusJson) -> Row {
     row! {
         "column-addresses" => status.listen,
         "status-announced" => status.announce,
-        "status-reach" => is_serving.then(|| translate_term("status-reach", &status.reach)),
+        "status-reach" => is_serving.then(|| translate_word(&status.reach, reach_id)),
         "gateway-label" => status.gateway,
         "status-records" => records,
         "status-grants" => grants,
@@ -320,6 +320,14 @@ fn status_properties(status: &StatusJson) -> Row {
         store_label => is_serving.then(|| size(status.store.bytes)),
         "status-memory" => size(status.rss_bytes),
         "status-index" => status.index_bytes.map(size),
+    }
+}
+
+const fn reach_id(reach: NodeReach) -> &'static str {
+    match reach {
+        NodeReach::Direct => "status-reach-direct",
+        NodeReach::Market => "status-reach-market",
+        NodeReach::None => "status-reach-none",
     }
 }
 

@@ -8,10 +8,10 @@ use std::{
 };
 
 use allod_api::{
-    AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson, Invite,
-    InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, OrText,
-    PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, ReportMove, Request, ShowPairing,
-    ShowPeer, ShowStatus, Text, Time, Word, invitation_markets,
+    AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson,
+    InvitationState, Invite, InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson,
+    NodeReach, OrText, PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, ReportMove,
+    Request, ShowPairing, ShowPeer, ShowStatus, Text, Time, Word, invitation_markets,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
@@ -42,7 +42,7 @@ use crate::{
         screen::{
             end_if_json, eprint_line, eprint_message, eprint_unless_json, is_json, lang,
             parse_or_print_json, print, print_json, print_message, require_stdout_open, translate,
-            translate_term,
+            translate_word,
         },
     },
 };
@@ -308,10 +308,10 @@ fn show_invitation(
     if is_local_only {
         lines.push(translate("invite-here"));
     }
-    if let Some(reach) = reach
-        && reach != NodeReach::Direct
-    {
-        lines.push(translate(format!("invite-reach-{}", reach.as_str())));
+    match reach {
+        Some(NodeReach::Market) => lines.push(translate("invite-reach-market")),
+        Some(NodeReach::None) => lines.push(translate("invite-reach-none")),
+        Some(NodeReach::Direct) | None => {}
     }
 
     // A phone can only connect through a mailbox at a market.
@@ -704,8 +704,17 @@ async fn invitations(session: &Session, args: ListingArgs<InvitationsAction>) ->
         .print("no-invitations", |item| {
             row! {
                 "column-expires" => item.expires,
-                "column-state" => translate_term("invitation-state", &item.state),
+                "column-state" => translate_word(&item.state, invitation_state_id),
             }
         })
         .await
+}
+
+const fn invitation_state_id(state: InvitationState) -> &'static str {
+    match state {
+        InvitationState::Open => "invitation-state-open",
+        InvitationState::Used => "invitation-state-used",
+        InvitationState::Expired => "invitation-state-expired",
+        InvitationState::Cancelled => "invitation-state-cancelled",
+    }
 }

@@ -8,16 +8,17 @@ use allod_api::{
     ShowPeer, SyncPeers, Text,
 };
 use allod_messages::plain;
-use allod_protocol::step::command::{PeerState, Via};
+use allod_protocol::step::command::{NodeKind, PeerState, Via};
 use clap::{Args, Subcommand};
 
+use self::doubts::OverridingState;
 use crate::terminal::{
     CliResult, Consent, PagingArgs, Row, Session,
     arguments::ListingArgs,
     formatting::{print_with_hint, short_id},
     help_notes::HelpNotes,
     screen::{
-        format_local_time, is_json, print_message, print_properties, translate, translate_term,
+        format_local_time, is_json, print_message, print_properties, translate, translate_word,
     },
 };
 
@@ -128,19 +129,51 @@ fn describe_last_seen(peer: &PeerJson) -> String {
 }
 
 fn describe_state(peer: &PeerJson) -> String {
-    let state = match peer.state.known() {
-        _ if peer.knows_newer => "older",
-        Some(PeerState::Paired) if peer.unrecognised.is_some() => "unrecognised",
-        Some(PeerState::Paired) if peer.is_within_reach() && peer.untold.is_some() => "unanswered",
-        Some(PeerState::Paired) if !peer.online && peer.next_visit.is_some() => "visited",
-        Some(PeerState::Paired) if !peer.online && peer.last_problem.is_some() => "unreached",
-        Some(PeerState::Paired) if !peer.online => "offline",
-        _ => peer.state.as_str(),
+    let id = match (doubts::overriding_state(&peer.doubts), peer.state.known()) {
+        (Some(OverridingState::Contested), _) => "peer-state-contested",
+        (Some(OverridingState::Paused), _) => "peer-state-paused",
+        _ if peer.knows_newer => "peer-state-older",
+        (None, Some(PeerState::Paired)) => paired_state_id(peer),
+        (None, Some(PeerState::Pending)) => "peer-state-pending",
+        (None, Some(PeerState::Frozen)) => "peer-state-frozen",
+        (None, Some(PeerState::Closed)) => "peer-state-closed",
+        (None, Some(PeerState::Restored)) => "peer-state-restored",
+        (None, None) => return plain(peer.state.as_str()),
     };
-    translate_term(
-        "peer-state",
-        doubts::overriding_state(&peer.doubts).unwrap_or(state),
-    )
+    translate(id)
+}
+
+/// The id of the state of a paired peer, which depends on how it can be reached.
+fn paired_state_id(peer: &PeerJson) -> &'static str {
+    if peer.unrecognised.is_some() {
+        "peer-state-unrecognised"
+    } else if peer.is_within_reach() && peer.untold.is_some() {
+        "peer-state-unanswered"
+    } else if peer.online {
+        "peer-state-paired"
+    } else if peer.next_visit.is_some() {
+        "peer-state-visited"
+    } else if peer.last_problem.is_some() {
+        "peer-state-unreached"
+    } else {
+        "peer-state-offline"
+    }
+}
+
+/// What kind of node the peer says it is. The text is empty if it has not said so.
+fn describe_kind(peer: &PeerJson) -> String {
+    match &peer.kind {
+        Some(kind) => translate_word(kind, kind_id),
+        None => String::new(),
+    }
+}
+
+const fn kind_id(kind: NodeKind) -> &'static str {
+    match kind {
+        NodeKind::Person => "kind-person",
+        NodeKind::Company => "kind-vendor",
+        NodeKind::Agent => "kind-agent",
+    }
 }
 
 pub fn peer_row(peer: &PeerJson) -> Row {
@@ -148,7 +181,7 @@ pub fn peer_row(peer: &PeerJson) -> Row {
     row! {
         "column-peer" => peer.peer,
         "peer-column-account" => peer.account,
-        "column-kind" => translate_term("kind", &peer.kind),
+        "column-kind" => describe_kind(peer),
         "column-calls-itself" => descriptions::describe_claimed_name(peer),
         "column-state" => describe_state(peer),
         "column-seen" => describe_last_seen(peer),
@@ -180,7 +213,7 @@ async fn show_peer(session: &Session, name: &str) -> CliResult {
         "peer-column-account" => peer.account,
         "peer-column-customer" => peer.customer,
         "column-calls-itself" => descriptions::describe_claimed_name(&peer),
-        "column-kind" => translate_term("kind", &peer.kind),
+        "column-kind" => describe_kind(&peer),
         "column-state" => describe_state(&peer),
         "column-since" => peer.since,
         "column-seen" => describe_last_seen(&peer),

@@ -62,7 +62,7 @@ async fn preview_suspended_grants(
             .skip_missing(true);
         let values = session.call(request).await?.items;
         let until = grant.until.timestamp();
-        let mode = Some(grant.mode.as_str());
+        let mode = &grant.mode;
         grants::preview_grant(recipient, &values, &grant.purpose, until, mode, consent)?;
     }
     Ok(!suspended.is_empty())

@@ -24,9 +24,9 @@ use crate::{
         help_notes::HelpNotes,
         response,
         screen::{
-            eprint_line, eprint_message, eprint_unless_json, has_message, is_json, lang,
-            print_json, print_lines, print_message, print_properties, translate,
-            translate_applicable, translate_term,
+            eprint_line, eprint_message, eprint_unless_json, is_json, lang, print_json,
+            print_lines, print_message, print_properties, translate, translate_applicable,
+            translate_word,
         },
     },
 };
@@ -254,7 +254,7 @@ async fn confirm_request(
             translate(msg!("leaving", ..facts)),
             descriptions::describe_identity(&peer)
         ));
-        eprint_line(&format!("  {}", translate(request.right.message("right"))));
+        eprint_line(&format!("  {}", translate(request.right.subject_id())));
         if !request.paths.is_empty() {
             eprint_line(&format!("  {}", translate(msg!("rights-only", ..facts))));
         }
@@ -264,19 +264,30 @@ async fn confirm_request(
         }
 
         outcome::eprint_corrections(session, request).await?;
-        let warning = format!("letter-{}", request.right.message("warn"));
-        if has_message(&warning) {
+        if let Some(warning) = warning_id(request.right) {
             eprint_message(msg!(warning, ..facts));
         }
     }
     consent.confirm(msg!("rights-ask", ..facts)).await
 }
 
+/// The id of the warning that the person reads before she exercises a right, if it has one.
+const fn warning_id(right: RightWord) -> Option<&'static str> {
+    match right {
+        RightWord::Erase => Some("letter-warn-erase"),
+        RightWord::Restrict => Some("letter-warn-restrict"),
+        RightWord::Cancel => Some("letter-warn-cancel"),
+        _ => None,
+    }
+}
+
 fn request_row(request: &RequestJson) -> Row {
     let state = match request.letter.as_ref().map(|letter| &letter.proceeding) {
-        Some(proceeding) if proceeding.is_in_doubt() => "doubtful",
-        Some(proceeding) if proceeding.failed_mailing().is_some() => "bounced",
-        _ => request.state.as_str(),
+        Some(proceeding) if proceeding.is_in_doubt() => translate("rights-state-doubtful"),
+        Some(proceeding) if proceeding.failed_mailing().is_some() => {
+            translate("rights-state-bounced")
+        }
+        _ => translate_word(&request.state, state_id),
     };
     let is_stopped = matches!(
         request.state.known(),
@@ -286,10 +297,33 @@ fn request_row(request: &RequestJson) -> Row {
     row! {
         "rights-column-request" => short_id(&request.request),
         "column-peer" => request.who,
-        "column-direction" => translate_term("rights-direction", &request.direction),
+        "column-direction" => translate_word(&request.direction, direction_id),
         "column-what" => allod_messages::rights::subject(request, lang()),
         "rights-column-due" => (!is_stopped).then(|| format_utc_day(&request.due)),
-        "column-state" => translate_term("rights-state", state),
+        "column-state" => state,
+    }
+}
+
+const fn direction_id(direction: RequestDirection) -> &'static str {
+    match direction {
+        RequestDirection::In => "rights-direction-in",
+        RequestDirection::Out => "rights-direction-out",
+    }
+}
+
+const fn state_id(state: RequestState) -> &'static str {
+    match state {
+        RequestState::Waiting => "rights-state-waiting",
+        RequestState::Extended => "rights-state-extended",
+        RequestState::Overdue => "rights-state-overdue",
+        RequestState::Answered => "rights-state-answered",
+        RequestState::Partly => "rights-state-partly",
+        RequestState::Refused => "rights-state-refused",
+        RequestState::Withdrawn => "rights-state-withdrawn",
+        RequestState::Draft => "rights-state-draft",
+        RequestState::Paused => "rights-state-paused",
+        RequestState::Complained => "rights-state-complained",
+        RequestState::Cancelled => "rights-state-cancelled",
     }
 }
 
@@ -339,13 +373,28 @@ async fn show_request(session: &Session, id: &str) -> CliResult {
             is_ours && request.state == RequestState::Overdue,
         ),
         ("rights-in-doubt", !is_ours && request.in_doubt),
-        (&request.right.message("rights-how"), !is_ours),
+        (how_to_answer_id(request.right), !is_ours),
     ];
 
     if request.next.is_some() {
         print_lines(translate_applicable(&notes, &facts))
     } else {
         Ok(())
+    }
+}
+
+/// The id of the note that tells a company how to answer a request.
+const fn how_to_answer_id(right: RightWord) -> &'static str {
+    match right {
+        RightWord::Access => "rights-how-access",
+        RightWord::Erase => "rights-how-erase",
+        RightWord::Port => "rights-how-port",
+        RightWord::Rectify => "rights-how-rectify",
+        RightWord::Restrict => "rights-how-restrict",
+        RightWord::Object => "rights-how-object",
+        RightWord::Review => "rights-how-review",
+        RightWord::Cancel => "rights-how-cancel",
+        RightWord::Undo => "rights-how-undo",
     }
 }
 

@@ -1,7 +1,8 @@
 //! The `rules` command, which lists, adds and ends rules, and reports what they lent.
 
 use allod_api::{
-    AddRule, AskFlagJson, KeepRuleLoan, ListRuleLoans, ListRules, RemoveRule, RuleAction, RuleJson,
+    AddRule, AskFlag, AskFlagJson, KeepRuleLoan, ListRuleLoans, ListRules, RemoveRule, RuleAction,
+    RuleJson, Word, placeholder_id,
 };
 use clap::{Args, Subcommand};
 use itertools::Itertools;
@@ -168,6 +169,15 @@ async fn list(session: &Session, page: &PagingArgs) -> CliResult {
 pub fn warn_of_flags(flags: &[AskFlagJson]) {
     for flag in flags {
         let things = describe_selectors(&flag.selectors);
-        eprint_message(msg!(format!("rules-beyond-{}", flag.beyond), things));
+        eprint_message(msg!(flag_id(&flag.beyond), things));
     }
+}
+
+fn flag_id(flag: &Word<AskFlag>) -> String {
+    let id = match flag {
+        Word::Known(AskFlag::Purpose) => "rules-beyond-purpose",
+        Word::Known(AskFlag::Before) => "rules-beyond-before",
+        Word::Unknown(word) => return placeholder_id("rules-beyond", word),
+    };
+    id.to_owned()
 }

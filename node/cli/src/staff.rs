@@ -3,10 +3,13 @@
 
 use allod_api::{
     AddLogin, AddedLoginJson, AuditJson, CloseStaffPage, ListAudit, ListStaff, LoginJson,
-    OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson, Word,
+    OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson, Word, placeholder_id,
 };
 use allod_messages::Message;
-use allod_protocol::{model::audit::ActorKind, sharing::staff::Role};
+use allod_protocol::{
+    model::audit::{ActorKind, AuditAction},
+    sharing::staff::Role,
+};
 use clap::{Args, Subcommand};
 use strum::IntoEnumIterator;
 
@@ -155,9 +158,34 @@ fn audit_row(entry: &AuditJson) -> Row {
     row! {
         "audit-column-when" => entry.from,
         "audit-column-who" => actor,
-        "audit-column-deed" => Message::from(format!("audit-deed-{}", entry.deed)),
+        "audit-column-deed" => Message::from(action_id(&entry.deed)),
         "audit-column-customer" => entry.name,
         "column-what" => subjects.unwrap_or_else(|| entry.paths.clone()),
         "audit-column-count" => entry.count,
     }
+}
+
+fn action_id(action: &Word<AuditAction>) -> String {
+    let id = match action {
+        Word::Known(AuditAction::Opened) => "audit-deed-opened",
+        Word::Known(AuditAction::Read) => "audit-deed-read",
+        Word::Known(AuditAction::Downloaded) => "audit-deed-downloaded",
+        Word::Known(AuditAction::Answered) => "audit-deed-answered",
+        Word::Known(AuditAction::Exported) => "audit-deed-exported",
+        Word::Known(AuditAction::Passed) => "audit-deed-passed",
+        Word::Known(AuditAction::Wrote) => "audit-deed-wrote",
+        Word::Known(AuditAction::Numbered) => "audit-deed-numbered",
+        Word::Known(AuditAction::Searched) => "audit-deed-searched",
+        Word::Known(AuditAction::Checked) => "audit-deed-checked",
+        Word::Known(AuditAction::Viewed) => "audit-deed-viewed",
+        Word::Known(AuditAction::Gave) => "audit-deed-gave",
+        Word::Known(AuditAction::Renamed) => "audit-deed-renamed",
+        Word::Known(AuditAction::Asked) => "audit-deed-asked",
+        Word::Known(AuditAction::Connected) => "audit-deed-connected",
+        Word::Known(AuditAction::Disconnected) => "audit-deed-disconnected",
+        Word::Known(AuditAction::Changed) => "audit-deed-changed",
+        Word::Known(AuditAction::Refused) => "audit-deed-refused",
+        Word::Unknown(word) => return placeholder_id("audit-deed", word),
+    };
+    id.to_owned()
 }

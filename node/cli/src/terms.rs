@@ -5,10 +5,10 @@ use std::path::PathBuf;
 
 use allod_api::{
     AcceptTerms, AddTerms, AgreementJson, AnswerProposal, AskDetailJson, AskJson, AskWay,
-    ClauseJson, Items, ListAgreements, ListProposals, ListTerms, ProposalJson, ProposeTerms,
-    SetDefaultTerms, ShowAsk, ShowCompany, ShowProposal, ShowReceipt, ShowTerms, TermsAnswerWord,
-    TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, WriteTermsLetter, company_letter_stem,
-    needs_letter,
+    ClauseJson, Enforcement, Items, ListAgreements, ListProposals, ListTerms, ProposalJson,
+    ProposeTerms, SetDefaultTerms, ShowAsk, ShowCompany, ShowProposal, ShowReceipt, ShowTerms,
+    TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, WriteTermsLetter,
+    company_letter_stem, needs_letter, placeholder_id,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -35,9 +35,9 @@ use crate::{
         letter_files,
         row::print_table,
         screen::{
-            end_if_json, format_local_time, has_message, is_json, lang, parse_or_print_json, print,
-            print_bytes, print_json, print_lines, print_message, print_properties, purpose_name,
-            translate, translate_term,
+            end_if_json, format_local_time, is_json, lang, parse_or_print_json, print, print_bytes,
+            print_json, print_lines, print_message, print_properties, purpose_name, translate,
+            translate_word,
         },
     },
 };
@@ -195,19 +195,36 @@ async fn show_by_reference(session: &Session, reference: String) -> CliResult {
 
 /// Lists the purposes for which a set of terms is the default, and whether it is accepted.
 fn describe_scopes(set: &TermsJson) -> String {
-    let mut scopes = Vec::new();
-    for scope in &set.default_for {
-        let id = format!("terms-scope-{scope}");
-        scopes.push(if has_message(&id) {
-            translate(&id)
-        } else {
-            purpose_name(scope)
-        });
-    }
+    let mut scopes: Vec<_> = set
+        .default_for
+        .iter()
+        .map(|scope| scope_name(scope))
+        .collect();
     if set.accepted {
         scopes.push(translate("terms-scope-accepted"));
     }
     scopes.join(", ")
+}
+
+/// The name of what a default applies to: all purposes, a class of them, or one.
+fn scope_name(scope: &str) -> String {
+    let id = match scope {
+        "all" => "terms-scope-all",
+        "everyday" => "terms-scope-everyday",
+        "tailoring" => "terms-scope-tailoring",
+        "promotion" => "terms-scope-promotion",
+        "studies" => "terms-scope-studies",
+        purpose => return purpose_name(purpose),
+    };
+    translate(id)
+}
+
+const fn enforcement_id(enforcement: Enforcement) -> &'static str {
+    match enforcement {
+        Enforcement::Software => "terms-kept-software",
+        Enforcement::Check => "terms-kept-check",
+        Enforcement::Promise => "terms-kept-promise",
+    }
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> CliResult {
@@ -238,7 +255,7 @@ fn list_built_in_clauses() -> CliResult {
     print_table(&clauses, |clause| {
         row! {
             "terms-column-word" => clause.clause,
-            "terms-column-kept" => translate_term("terms-kept", &clause.kept_by),
+            "terms-column-kept" => translate_word(&clause.kept_by, enforcement_id),
             "terms-column-sentence" => clause.text_in(lang()),
         }
     })
@@ -257,7 +274,7 @@ fn clause_lines(clauses: &[ClauseJson], detail: ClauseDetail) -> Vec<String> {
         lines.push(format!(
             "{number:>3}. {} ({})",
             clause.text_in(lang()),
-            translate_term("terms-kept", &clause.kept_by)
+            translate_word(&clause.kept_by, enforcement_id)
         ));
         if detail == ClauseDetail::WithMachineForm {
             lines.push(format!("     {}", safe_text(&clause.machine)));
@@ -345,12 +362,16 @@ fn print_proposal(proposal: &ProposalJson, detail: ClauseDetail) -> CliResult {
     }
 
     for answer in &proposal.answers {
-        let insists = *answer == TermsAnswerWord::Decline && proposal.direction == AskWay::Out;
-        if insists {
-            print_message(msg!("terms-next-insist", ..facts))?;
-        } else {
-            print_message(msg!(format!("terms-next-{answer}"), ..facts))?;
-        }
+        let hint_id = match answer.known() {
+            Some(TermsAnswerWord::Accept) => "terms-next-accept",
+            Some(TermsAnswerWord::Decline) if proposal.direction == AskWay::Out => {
+                "terms-next-insist"
+            }
+            Some(TermsAnswerWord::Decline) => "terms-next-decline",
+            Some(TermsAnswerWord::Counter) => "terms-next-counter",
+            None => &placeholder_id("terms-next", answer.as_str()),
+        };
+        print_message(msg!(hint_id, ..facts))?;
     }
     Ok(())
 }

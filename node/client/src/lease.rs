@@ -2,7 +2,7 @@
 //! lease.
 
 use allod_core::{
-    failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal, UnknownOutcomeCause},
     lease::Lease,
 };
 use axum::{
@@ -42,10 +42,7 @@ pub async fn run_under_lease(
             .get::<Failure>()
             .is_some_and(is_lease_refusal);
         if !is_refused && !lease.wait_until_held().await {
-            return Err(NodeRefusal::OutcomeUnknown {
-                cause: "shard".to_owned(),
-            }
-            .into());
+            return Err(NodeRefusal::outcome_unknown(UnknownOutcomeCause::ShardLost).into());
         }
         response
     };

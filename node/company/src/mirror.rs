@@ -28,7 +28,7 @@ use allod_protocol::{
         systems::{ListSystems, MIRROR},
     },
 };
-use allod_store::postgres::{BadUrl, DatabaseTarget, Fault};
+use allod_store::postgres::{DatabaseTarget, Fault};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
 
 use self::{
@@ -68,10 +68,9 @@ async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failur
     let worker = api.state::<Worker>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
-    let target =
-        DatabaseTarget::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl {
-            fault: fault.to_owned(),
-        })?;
+    let target = DatabaseTarget::parse(&url).map_err(|fault| NodeRefusal::MirrorBadUrl {
+        fault: fault.as_str().to_owned(),
+    })?;
     let mut database = Database::connect(&target, &before.node, node).await?;
     database.try_out().await?;
     let other = before.url.clone().filter(|old| !is_same(old, &url));

@@ -4,6 +4,7 @@
 //! and malformed requests, are a [`NodeRefusal`]. Each has a code for programs, its facts, and the
 //! id of the message that explains it.
 
+mod faults;
 mod import;
 
 use allod_crypto::PhraseError;
@@ -12,6 +13,8 @@ use allod_protocol::{
     model::refusal::{Code, Fact, Refusal},
     step::store::StoreFault,
 };
+
+pub use self::faults::{PassphraseFault, SecretFault, TlsFault, UnknownOutcomeCause};
 
 allod_protocol::refusals! {
     /// An error that arises outside the engine.
@@ -70,7 +73,7 @@ allod_protocol::refusals! {
     NoPassphrase { } = "node-no-passphrase", Locked;
     PassphraseFile { path: Text, detail: Text } = "node-passphrase-file", Locked;
     WeakPassphrase { suggestion: Text } = "node-weak-passphrase", Usage;
-    /// `fault` is `empty`, `long` or `lines`.
+    /// `fault` names a [`PassphraseFault`].
     BadPassphrase { fault: Text, most: Number } = "node-bad-passphrase", Usage;
     NoPassphraseSet { } = "node-no-passphrase-set", Conflict;
     TooLittleMemory { kib: Number } = "node-too-little-memory", Failed;
@@ -82,8 +85,8 @@ allod_protocol::refusals! {
     OtherStore { path: Text, wanted: Text, found: Text } = "node-other-store", Usage;
     StoreDamaged { detail: Text } = "node-store-damaged", Damaged;
     StoreIo { detail: Text } = "node-store-io", Failed;
-    /// The store failed after the engine had handled the command. `cause` is `full`, `shard` or
-    /// `other`.
+    /// The store failed after the engine had handled the command. `cause` names an
+    /// [`UnknownOutcomeCause`].
     OutcomeUnknown { cause: Text } = "node-outcome-unknown", Failed;
     NoRoomToStart { } = "node-no-room-to-start", Failed;
     StoppedFull { } = "node-stopped-full", Failed;
@@ -95,9 +98,9 @@ allod_protocol::refusals! {
     DatabaseFile { path: Text, detail: Text } = "node-database-file", Usage;
     /// A URL was given instead of the name of the file that holds it.
     DatabaseUrlTyped { } = "node-database-url-typed", Usage;
-    /// `fault` is `shape`, `options`, `sslmode` or `roots`.
+    /// `fault` names the part of the URL that is wrong.
     DatabaseBadUrl { fault: Text } = "node-database-bad-url", Usage;
-    /// `fault` is `short` or `long`.
+    /// `fault` names a [`SecretFault`].
     DatabaseBadSecret { fault: Text, least: Number, most: Number }
         = "node-database-bad-secret", Usage;
     /// `fault` names the kind of fault. `sqlstate` is the server's code, or empty.
@@ -182,8 +185,7 @@ allod_protocol::refusals! {
     GatewayAddress { address: Text } = "node-gateway-address", Usage;
     GatewayPort { address: Text, why: Text } = "node-gateway-port", Conflict;
     GatewayNeedsTls { address: Text } = "node-gateway-needs-tls", Usage;
-    /// `fault` is `certificate` or `key` if the file holds none, and `other` if the two don't work
-    /// together.
+    /// `fault` names a [`TlsFault`].
     GatewayTls { path: Text, fault: Text } = "node-gateway-tls", Usage;
     /// The address for employees is not `HOST:PORT`, names no single address, or is not loopback
     /// behind a proxy.
@@ -389,7 +391,7 @@ allod_protocol::refusals! {
     BadAmount { text: Text } = "node-bad-amount", Usage;
 
     // The mirror.
-    /// `fault` is `shape`, `options`, `sslmode` or `roots`.
+    /// `fault` names the part of the URL that is wrong.
     MirrorBadUrl { fault: Text } = "node-mirror-bad-url", Usage;
     /// `fault` names the kind of fault. `sqlstate` is the server's code, or empty.
     MirrorFailed { fault: Text, sqlstate: Text } = "node-mirror-failed", Unreachable;
@@ -442,6 +444,14 @@ impl NodeRefusal {
         Self::BadPhrase {
             fault: fault.to_owned(),
             number,
+        }
+    }
+
+    /// The refusal for a command that may or may not have taken effect.
+    #[must_use]
+    pub fn outcome_unknown(cause: UnknownOutcomeCause) -> Self {
+        Self::OutcomeUnknown {
+            cause: cause.as_str().to_owned(),
         }
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use zeroize::Zeroizing;
 
 use crate::{
-    failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal, PassphraseFault},
     limits::PASSPHRASE_MAX_BYTES,
 };
 
@@ -72,12 +72,12 @@ pub fn has_valid_length(passphrase: &str) -> bool {
 #[must_use]
 pub fn malformed_failure(passphrase: &str) -> Failure {
     let fault = match passphrase.len() {
-        0 => "empty",
-        length if length > PASSPHRASE_MAX_BYTES => "long",
-        _ => "lines",
+        0 => PassphraseFault::Empty,
+        length if length > PASSPHRASE_MAX_BYTES => PassphraseFault::TooLong,
+        _ => PassphraseFault::SeveralLines,
     };
     NodeRefusal::BadPassphrase {
-        fault: fault.to_owned(),
+        fault: fault.as_str().to_owned(),
         most: PASSPHRASE_MAX_BYTES as u64,
     }
     .into()

@@ -3,7 +3,7 @@
 use std::fs::File;
 
 use allod_core::{
-    failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal, UnknownOutcomeCause},
     lease::Lease,
     system::downcast_answer,
 };
@@ -107,9 +107,7 @@ impl EngineHandle {
         // to send something.
         self.require_lease()
             .await
-            .map_err(|_| NodeRefusal::OutcomeUnknown {
-                cause: "shard".to_owned(),
-            })?;
+            .map_err(|_| NodeRefusal::outcome_unknown(UnknownOutcomeCause::ShardLost))?;
         Ok(answer)
     }
 

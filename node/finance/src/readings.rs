@@ -24,11 +24,14 @@ const DAYS_MAX: i64 = 800;
 const SHARES_MAX: i64 = 36_500;
 /// The most pairs of group and unit, since each gets its own sums and chart.
 const SERIES_MAX: usize = 32;
+/// The unit into which all amounts of energy are converted.
+const KWH: &str = "kWh";
 
 /// The daily totals of one quantity, over all meters.
 pub struct Usage {
     /// Such as `electricity`, `gas`, `fed_in` or `steps`.
     pub group: String,
+    /// Such as `kWh` or `m³`. It is a text, since any other unit stays as its record names it.
     pub unit: String,
     pub days: BTreeMap<Date, Decimal>,
     /// The first and the last day of each source.
@@ -40,7 +43,7 @@ pub struct Usage {
 
 impl Usage {
     pub(crate) fn is_electricity(&self) -> bool {
-        self.group == "electricity" && self.unit == "kWh"
+        self.group == "electricity" && self.unit == KWH
     }
 }
 
@@ -200,9 +203,9 @@ impl Meters {
         };
 
         let (unit, amount) = match row.short_text("unit").to_lowercase().as_str() {
-            "kwh" => ("kWh", amount),
-            "wh" => ("kWh", amount / Decimal::ONE_THOUSAND),
-            "mwh" => ("kWh", amount * Decimal::ONE_THOUSAND),
+            "kwh" => (KWH, amount),
+            "wh" => (KWH, amount / Decimal::ONE_THOUSAND),
+            "mwh" => (KWH, amount * Decimal::ONE_THOUSAND),
             "m3" => ("m³", amount),
             // Power and temperature do not add up.
             "w" | "kw" | "va" | "kva" | "°c" => return,
@@ -218,7 +221,7 @@ impl Meters {
         let group = match (direction, commodity.as_str()) {
             ("fed in", _) => "fed_in",
             ("net" | "generated", _) => direction,
-            (_, "") if unit != "kWh" => "other",
+            (_, "") if unit != KWH => "other",
             (_, "" | "electricite" | "electric" | "strom") => "electricity",
             (_, "gaz") => "gas",
             (_, "eau" | "wasser") => "water",

@@ -15,7 +15,7 @@ use std::{
     sync::Arc,
 };
 
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::{Failure, NodeRefusal, SecretFault};
 use allod_crypto::Vault;
 use allod_platform::{file::display_path, home::WithPath};
 use allod_protocol::sharing::mirror::DatabaseUrl;
@@ -131,16 +131,17 @@ pub fn read_credentials(
     let target = DatabaseTarget::parse(&url)?;
 
     let content = read_file(secret_file)?;
-    let refused = |fault: &str| NodeRefusal::DatabaseBadSecret {
-        fault: fault.to_owned(),
+    let refused = |fault: SecretFault| NodeRefusal::DatabaseBadSecret {
+        fault: fault.as_str().to_owned(),
         least: SECRET_MIN_BYTES as u64,
         most: FILE_MAX_BYTES as u64,
     };
     if content.len() > FILE_MAX_BYTES {
-        return Err(refused("long").into());
+        return Err(refused(SecretFault::TooLong).into());
     }
 
-    let secret = Secret::from_file_content(&content).ok_or_else(|| refused("short"))?;
+    let secret =
+        Secret::from_file_content(&content).ok_or_else(|| refused(SecretFault::TooShort))?;
     Ok((target, secret))
 }
 

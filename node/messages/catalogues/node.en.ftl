@@ -5,9 +5,11 @@ cli-phrase-unseen = Your 24 words couldn’t be shown because the output is full
 cli-no-own-name = Allod needs your name and can’t ask for it without a terminal.
     .try = allod init --name NAME
 cli-no-autostart = This system can’t start Allod automatically: { $why }.
-    .try = allod run
+    .try = allod start
 cli-service-silent = Allod was started but isn’t responding.
     .try = journalctl --user -u { $unit }
+cli-service-still-runs = Allod will no longer start automatically, but it’s still running.
+    .try = allod stop
 start-already-elsewhere = Allod is already running, so its addresses can’t be changed.
     .try = { $stop }, then this command again
 cli-doctor-found = { $count } { $count ->
@@ -123,19 +125,19 @@ doctor-home-closed = Allod can’t write to its folder: { $detail }.
    *[other] {""}
  }
 doctor-not-running = Allod isn’t running, so the database, history and network weren’t checked.
-    .try = allod run
+    .try = allod start
 doctor-vault-ok = protected by a passphrase
 doctor-vault-unprotected = no passphrase: anyone who can read Allod’s folder can read your data
     .try = allod passphrase
 doctor-vault-bad = Your key file is damaged ({ $detail }).
     .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
 doctor-vault-unread = Your key file couldn’t be checked ({ $detail }). It may be intact.
-    .try = allod run, which will tell you why
+    .try = allod start, which will tell you why
 doctor-store-ok = { $engine }, { $bytes } bytes
 doctor-store-damaged = The database is damaged: { $detail }
     .try = allod restore FILE with a new --home; if you have no backup file, use an earlier copy of this folder and connect again
 doctor-store-unreadable = The database can’t be read: { $detail }
-    .try = allod stop, then allod run
+    .try = allod stop, then allod start
 doctor-disk-ok = { $free } MiB free
 doctor-disk-short = Only { $free } MiB of disk space is left. Others can send you very little until { $kept } MiB is free again.
     .try = free up some space; you can still change your data and take details back
@@ -144,7 +146,7 @@ doctor-disk-full = The disk is full, so Allod can’t save anything new. It keep
 doctor-disk-used-up = The disk is full, and Allod’s reserve is used up or missing. You may not be able to start Allod or take details back.
     .try = free up some space; 10 MiB is enough to take details back
 doctor-disk-no-reserve = { $free } MiB is free, but Allod has no space in reserve. If the disk filled up, you couldn’t take details back.
-    .try = allod run, which creates the reserve; if Allod is already running, its disk can’t reserve space, so keep some free
+    .try = allod start, which creates the reserve; if Allod is already running, its disk can’t reserve space, so keep some free
 doctor-disk-unknown = free space unknown
 doctor-logs-ok = intact ({ $entries } { $entries ->
     [one] entry
@@ -204,17 +206,17 @@ doctor-listen-private = Only computers on your own network can reach you, becaus
     .try = allod market add URL; or allod reach router; or forward port { $port } to this computer yourself, then: allod reach address YOUR-NAME
 doctor-announce-public = Others are told to connect to { $addresses }. Allod hasn’t checked whether that leads to this computer.
 doctor-announce-local = Others are given an external address, but Allod only accepts connections from this computer. They can only get through if a program here forwards their connections.
-    .try = add --listen /ip4/0.0.0.0/tcp/{ $port } to allod run
+    .try = add --listen /ip4/0.0.0.0/tcp/{ $port } to allod start
 doctor-moved = { $count ->
     [one] { $count } customer only has an old address for you
    *[other] { $count } customers only have an old address for you
  }, such as { $address }. Unless it still leads here, they can’t reach you to take something back.
     .try = listen on the old address too (if it’s forwarded here, add it to --announce) and announce a host name before your next move; or list your addresses in your verified domain’s file, which allod domain prints; or send a new invitation, which the customer accepts with allod accept --moved
 doctor-listen-local = No one can reach you from another computer.
-    .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
+    .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = No one can reach you from another computer, but you can reach others. To let them reach you: allod invite
 doctor-listen-none = No one can reach you, not even from this computer.
-    .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
+    .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-peers-ok = { $peers } in total, { $online } online
 doctor-peers-refused = A computer at the address for { $peers } responded but didn’t recognise you. It may not be their computer, their Allod may be locked, they may have disconnected, or your data may have been restored on another computer.
     .try = the other computer, if there is one; otherwise ask them
@@ -234,7 +236,7 @@ doctor-peers-locked = not checked, because Allod is locked
     .try = allod unlock
 doctor-memory-ok = keys are kept out of swap
 doctor-memory-swappable = the system may write keys to swap{ SYSTEM() ->
-    [linux] {" "}(ulimit -l unlimited, before allod run, keeps them in memory)
+    [linux] {" "}(ulimit -l unlimited, before allod start, keeps them in memory)
    *[other] {""}
  }
 doctor-defences-ok = the page knows which user is connecting, and files are read in an isolated process

@@ -5,9 +5,11 @@ cli-phrase-unseen = Vos 24 mots n’ont pas pu s’afficher : la sortie est plei
 cli-no-own-name = Allod a besoin de votre nom, et ne peut pas le demander sans terminal.
     .try = allod init --name NOM
 cli-no-autostart = Ce système ne lance pas Allod pour vous : { $why }.
-    .try = allod run
+    .try = allod start
 cli-service-silent = Allod a été démarré et ne répond pas.
     .try = journalctl --user -u { $unit }
+cli-service-still-runs = Allod ne démarrera plus automatiquement, mais il est toujours en marche.
+    .try = allod stop
 start-already-elsewhere = Allod est déjà en marche, et ses adresses ne peuvent pas être changées.
     .try = { $stop }, puis de nouveau cette commande
 cli-doctor-found = { $count } { $count ->
@@ -123,19 +125,19 @@ doctor-home-closed = Allod ne peut pas écrire dans son dossier : { $detail }.
    *[other] {""}
  }
 doctor-not-running = Allod est arrêté : la base, l’historique et le réseau n’ont pas été vérifiés.
-    .try = allod run
+    .try = allod start
 doctor-vault-ok = protégées par une phrase de passe
 doctor-vault-unprotected = pas de phrase de passe : l’accès au dossier d’Allod suffit pour lire vos données
     .try = allod passphrase
 doctor-vault-bad = Le fichier de vos clés est abîmé ({ $detail }).
     .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
 doctor-vault-unread = Le fichier de vos clés n’a pas pu être vérifié ({ $detail }). Il est peut-être intact.
-    .try = allod run, qui dit pourquoi
+    .try = allod start, qui dit pourquoi
 doctor-store-ok = { $engine }, { $bytes } octets
 doctor-store-damaged = La base est abîmée : { $detail }
     .try = allod restore FICHIER avec un autre --home ; à défaut, repartir d’une ancienne copie de ce dossier et vous relier de nouveau
 doctor-store-unreadable = La base est illisible : { $detail }
-    .try = allod stop, puis allod run
+    .try = allod stop, puis allod start
 doctor-disk-ok = { $free } Mio libres
 doctor-disk-short = Il ne reste que { $free } Mio sur le disque. Les autres ne peuvent presque plus rien vous envoyer tant qu’il n’y a pas { $kept } Mio de libres.
     .try = libérer de la place ; vous pouvez toujours modifier et reprendre vos informations
@@ -144,7 +146,7 @@ doctor-disk-full = Le disque est plein : Allod n’enregistre plus rien de nouv
 doctor-disk-used-up = Le disque est plein, et la réserve d’Allod est épuisée ou absente. Démarrer Allod et reprendre vos informations peut échouer.
     .try = libérer de la place ; 10 Mio suffisent pour reprendre vos informations
 doctor-disk-no-reserve = Il reste { $free } Mio, mais Allod n’en garde pas en réserve. Sur un disque plein, vous ne pourriez rien reprendre.
-    .try = allod run, qui crée la réserve ; si Allod est en marche, son disque ne sait pas réserver de place : gardez-en de libre
+    .try = allod start, qui crée la réserve ; si Allod est en marche, son disque ne sait pas réserver de place : gardez-en de libre
 doctor-disk-unknown = espace libre inconnu
 doctor-logs-ok = intact ({ $entries } { $entries ->
     [one] entrée
@@ -201,17 +203,17 @@ doctor-listen-private = Seuls les ordinateurs de votre réseau peuvent vous join
     .try = allod market add URL ; ou allod reach router ; ou rediriger vous-même le port { $port } vers cet ordinateur, puis : allod reach address VOTRE-NOM
 doctor-announce-public = Les autres sont invités à appeler { $addresses }. Allod n’a pas vérifié que cela mène à cet ordinateur.
 doctor-announce-local = Les autres reçoivent une adresse extérieure, mais Allod n’écoute que pour cet ordinateur. Leurs appels n’arrivent que si un programme d’ici les transmet.
-    .try = ajouter --listen /ip4/0.0.0.0/tcp/{ $port } à allod run
+    .try = ajouter --listen /ip4/0.0.0.0/tcp/{ $port } à allod start
 doctor-moved = { $count ->
     [one] { $count } client ne connaît qu’une de vos anciennes adresses
    *[other] { $count } clients ne connaissent qu’une de vos anciennes adresses
  }, par exemple { $address }. Si elle ne mène plus ici, il est impossible de vous y appeler pour reprendre une information.
     .try = écouter aussi à l’ancienne adresse (si elle est redirigée ici, la mettre dans --announce), et annoncer un nom pour le prochain déménagement ; ou mettre vos adresses dans le fichier de votre domaine prouvé, que donne allod domain ; ou envoyer une nouvelle invitation, que le client accepte avec allod accept --moved
 doctor-listen-local = Personne ne peut vous joindre depuis un autre ordinateur.
-    .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
+    .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-listen-here = Personne ne peut vous joindre depuis un autre ordinateur, mais vous pouvez joindre les autres. Pour qu’on puisse vous joindre : allod invite
 doctor-listen-none = Personne ne peut vous joindre, pas même depuis cet ordinateur.
-    .try = allod run --listen /ip4/0.0.0.0/tcp/{ $port }
+    .try = allod start --listen /ip4/0.0.0.0/tcp/{ $port }
 doctor-peers-ok = { $peers }, dont { $online } en ligne
 doctor-peers-refused = Un ordinateur a répondu à l’adresse connue pour { $peers } sans vous reconnaître. Ce n’est peut-être pas le sien, son Allod est peut-être verrouillé, la relation a pu prendre fin, ou vos données ont été restaurées ailleurs.
     .try = l’autre ordinateur, s’il y en a un ; sinon, leur poser la question
@@ -231,7 +233,7 @@ doctor-peers-locked = pas de vérification tant qu’Allod est verrouillé
     .try = allod unlock
 doctor-memory-ok = les clés restent hors du fichier d’échange
 doctor-memory-swappable = le système peut écrire des clés dans le fichier d’échange{ SYSTEM() ->
-    [linux] {" "}(ulimit -l unlimited, avant allod run, les garde en mémoire)
+    [linux] {" "}(ulimit -l unlimited, avant allod start, les garde en mémoire)
    *[other] {""}
  }
 doctor-defences-ok = la page sait quel utilisateur l’appelle, et les fichiers sont lus dans un processus coupé de tout le reste

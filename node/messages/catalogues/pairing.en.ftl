@@ -59,7 +59,7 @@ cli-no-code = No QR code could be read in { $file } ({ $width } x { $height }).
 cli-other-code = The image contains a QR code, but it isn’t an Allod invitation (it starts with "{ $begins }").
     .try = an image of the code that allod invite shows
 cli-code-too-long = The invitation is too long to fit in a QR code.
-    .try = fewer addresses: allod run with one --listen
+    .try = fewer addresses: allod start with one --listen
 
 ## Output.
 

@@ -59,7 +59,7 @@ cli-no-code = Aucun code QR n’a pu être lu dans { $file } ({ $width } x { $he
 cli-other-code = L’image contient un code QR, mais pas une invitation Allod (il commence par « { $begins } »).
     .try = une image du code que montre allod invite
 cli-code-too-long = L’invitation est plus longue que ce qu’un code QR peut contenir.
-    .try = moins d’adresses : allod run avec un seul --listen
+    .try = moins d’adresses : allod start avec un seul --listen
 
 ## Affichage.
 

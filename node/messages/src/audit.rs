@@ -14,7 +14,7 @@ pub fn subjects(lang: Lang, line: &AuditJson) -> Option<Vec<String>> {
     let describe = |subject: &String| match subject.split_once('/') {
         Some((allod_api::INVOICE_KIND, number)) => messages.text(msg!("audit-invoice", number)),
         _ => messages
-            .find(&format!("audit-operation-{}", subject.replace('_', "-")))
+            .find(&operation_id(subject))
             .unwrap_or_else(|| subject.clone()),
     };
 
@@ -24,4 +24,12 @@ pub fn subjects(lang: Lang, line: &AuditJson) -> Option<Vec<String>> {
         }
         _ => None,
     }
+}
+
+/// The id of the words for an operation.
+///
+/// It is derived from the name of the operation's handler, because each feature adds its own
+/// routes and no enum lists them.
+fn operation_id(handler: &str) -> String {
+    format!("audit-operation-{}", handler.replace('_', "-"))
 }

@@ -3,8 +3,8 @@
 use std::ops::Deref;
 
 use allod_api::{
-    ACCOUNT_SEPARATOR, BillState, BillWarning, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson,
-    PaperJson, SettlingPaymentJson, Subtype, Url, is_shared_sender,
+    ACCOUNT_SEPARATOR, BillState, BillWarning, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS,
+    DocumentCategory, DocumentJson, PaperJson, SettlingPaymentJson, Subtype, Url, is_shared_sender,
 };
 use allod_finance::days_between;
 use allod_protocol::model::value::Type;
@@ -67,7 +67,8 @@ impl<'w> Worded<'w> {
         let is_old = last.is_some_and(|day| days_between(day, self.locale.day_ahead(0)) > OLD_DAYS);
         let is_paid = self.state == BillState::Paid
             && (self.marked_paid || self.is_settled() || !self.is_guessed("payable"));
-        let is_credit = self.category == DOCUMENT_CATEGORIES[1] || self.state == BillState::Credit;
+        let is_credit = self.category == DocumentCategory::CreditNote.as_str()
+            || self.state == BillState::Credit;
 
         // The payment that fits is offered first.
         let is_mild = self
@@ -121,13 +122,12 @@ impl<'w> Worded<'w> {
     }
 
     fn sort(&self, category: &str, subtype: Option<Subtype>) -> String {
-        let category = Some(category)
-            .filter(|it| DOCUMENT_CATEGORIES.contains(it))
-            .unwrap_or(DOCUMENT_CATEGORIES[2]);
-        self.locale.text(format!(
-            "documents-category-{}",
-            subtype.map_or(category, |it| it.as_str())
-        ))
+        self.locale.text(match subtype {
+            Some(subtype) => subtype_id(subtype),
+            None => {
+                category_id(DocumentCategory::parse(category).unwrap_or(DocumentCategory::Other))
+            }
+        })
     }
 
     /// A paper in words: what it is with its number, its day, and its amount.
@@ -177,11 +177,11 @@ impl<'w> Worded<'w> {
 
     /// The message that says where it stands, if it is a bill, a notice or unread.
     fn state_id(&self) -> Option<&'static str> {
-        let is_credit = self.category == DOCUMENT_CATEGORIES[1];
+        let is_credit = self.category == DocumentCategory::CreditNote.as_str();
         let is_credited = self
             .papers
             .iter()
-            .any(|paper| paper.category == DOCUMENT_CATEGORIES[1]);
+            .any(|paper| paper.category == DocumentCategory::CreditNote.as_str());
         Some(match self.state {
             BillState::None => match self.subtype? {
                 Subtype::PriceNotice => "documents-price-notice",
@@ -433,6 +433,26 @@ pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)>
             .unwrap_or_else(|| typed.to_owned()),
     };
     Some((name.to_owned(), written))
+}
+
+/// The id of a category's name.
+pub(crate) const fn category_id(category: DocumentCategory) -> &'static str {
+    match category {
+        DocumentCategory::Bill => "documents-category-bill",
+        DocumentCategory::CreditNote => "documents-category-credit_note",
+        DocumentCategory::Other => "documents-category-other",
+    }
+}
+
+/// The id of a subtype's name.
+pub(crate) const fn subtype_id(subtype: Subtype) -> &'static str {
+    match subtype {
+        Subtype::Reminder => "documents-category-reminder",
+        Subtype::Correction => "documents-category-correction",
+        Subtype::Announcement => "documents-category-announcement",
+        Subtype::PriceNotice => "documents-category-price_notice",
+        Subtype::Unread => "documents-category-unread",
+    }
 }
 
 #[cfg(test)]

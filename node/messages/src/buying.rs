@@ -2,7 +2,10 @@
 
 use std::{cmp::Ordering, fmt::Display};
 
-use allod_api::{ChoiceJson, ChoiceState, ComparedJson, FieldJson, OfferAmount, value_text};
+use allod_api::{
+    ChoiceJson, ChoiceState, ComparedJson, EstimateReason, FieldJson, OfferAmount, Word,
+    placeholder_id, value_text,
+};
 use allod_protocol::model::market::ComputedAnswer;
 use itertools::Itertools;
 use rust_decimal::Decimal;
@@ -55,8 +58,19 @@ pub fn estimate_reasons<'o>(offers: impl IntoIterator<Item = &'o ComparedJson>) 
         .flat_map(|offer| &offer.estimated_because)
         .unique();
     reasons
-        .map(|why| format!("wishes-estimated-{}", why.replace('_', "-")).into())
+        .map(|reason| estimate_reason_id(reason).into())
         .collect()
+}
+
+fn estimate_reason_id(reason: &Word<EstimateReason>) -> String {
+    let id = match reason {
+        Word::Known(EstimateReason::FewDays) => "wishes-estimated-few-days",
+        Word::Known(EstimateReason::CutReadings) => "wishes-estimated-cut-readings",
+        Word::Known(EstimateReason::CoarseReadings) => "wishes-estimated-coarse-readings",
+        Word::Known(EstimateReason::TypedUsage) => "wishes-estimated-typed-usage",
+        Word::Unknown(word) => return placeholder_id("wishes-estimated", &word.replace('_', "-")),
+    };
+    id.to_owned()
 }
 
 /// The messages that say whether later changes to these values leave too.

@@ -1,17 +1,15 @@
 //! Describes corrections for the page and the terminal.
 
-use allod_api::{CorrectionJson, CorrectionKind, OWN, Text, Who, Word};
+use allod_api::{CorrectionJson, CorrectionKind, OWN, Text, Who, Word, placeholder_id};
 
-use crate::{Message, locale::Locale};
+use crate::{Message, insights::figures::find_group_name, locale::Locale};
 
 /// The name of a category as a person chooses it.
 pub fn category_name(locale: &Locale, category: &str) -> String {
     if category == OWN {
         return locale.text("corrections-own");
     }
-    locale
-        .find(&format!("insights-group-{category}"))
-        .unwrap_or_else(|| locale.text("corrections-choose"))
+    find_group_name(locale, category).unwrap_or_else(|| locale.text("corrections-choose"))
 }
 
 /// Says what a correction does.
@@ -47,8 +45,7 @@ fn message_id(kind: &Word<CorrectionKind>) -> String {
         Some(CorrectionKind::NoContractAt) => "corrections-did-no_contract_at",
         Some(CorrectionKind::NoCompany) => "corrections-did-no_company",
         Some(CorrectionKind::Leave) => "corrections-did-leave",
-        // A newer node's word has no message here, and is shown as this id.
-        None => return format!("corrections-did-{kind}"),
+        None => return placeholder_id("corrections-did", kind.as_str()),
     };
     id.to_owned()
 }

@@ -1,11 +1,14 @@
 //! The words for a customer, for what they lend and for what they did.
 
-use allod_api::{CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time, Word};
+use allod_api::{
+    CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time, Word, placeholder_id,
+};
 use maud::{Markup, html};
 
 use crate::{
     fields,
     locale::{Locale, bdi},
+    purpose_id,
     record_text::name_in,
 };
 
@@ -38,7 +41,7 @@ pub fn labels(locale: &Locale, selectors: &[String]) -> Vec<String> {
 /// The name of a purpose, or its term if the catalogue has none.
 pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
     locale
-        .find(&format!("purpose-{purpose}"))
+        .find(&purpose_id(purpose))
         .unwrap_or_else(|| purpose.to_owned())
 }
 
@@ -71,8 +74,7 @@ fn deed_id(deed: &Word<CustomerDeed>) -> String {
         Word::Known(CustomerDeed::Removed) => "customers-did-removed",
         Word::Known(CustomerDeed::TookBack) => "customers-did-took-back",
         Word::Known(CustomerDeed::Left) => "customers-did-left",
-        // A newer node's word has no message here, and is shown as this id.
-        Word::Unknown(word) => return format!("customers-did-{}", word.replace('_', "-")),
+        Word::Unknown(word) => return placeholder_id("customers-did", &word.replace('_', "-")),
     };
     id.to_owned()
 }

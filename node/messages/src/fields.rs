@@ -3,7 +3,7 @@
 //! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for
 //! `1991-04-17`.
 
-use allod_api::{FieldJson, LabelJson, Text};
+use allod_api::{DocumentCategory, FieldJson, LabelJson, Subtype, Text};
 use allod_formats::import::derive_field_name;
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, FORMER_VALUE, LENT_COPY},
@@ -23,10 +23,11 @@ use maud::Markup;
 use serde_json::Value;
 
 use crate::{
-    Lang, answers,
+    Lang, answers, bills,
+    insights::figures::find_group_name,
     letter_format::{long_date, month_name},
     locale::{Locale, bdi, timestamp_of},
-    plain,
+    plain, purpose_id,
 };
 
 /// The record of the person's own details.
@@ -131,7 +132,7 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
             thing = field_label(locale, kind, concluded)
         ));
     }
-    if let Some(label) = locale.find(&format!("page-label-{kind}-{field}")) {
+    if let Some(label) = find_field_label(locale, kind, field) {
         return label;
     }
 
@@ -155,6 +156,13 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
         };
     }
     unknown_field_label(locale, kind, field)
+}
+
+/// The catalogue's label for a field, which takes precedence over the schema's.
+///
+/// The id is derived from the names, because a record can have any kind and any field.
+fn find_field_label(locale: &Locale, kind: &str, field: &str) -> Option<String> {
+    locale.find(&format!("page-label-{kind}-{field}"))
 }
 
 /// Splits `phone_2` into `phone` and `2`.
@@ -275,10 +283,16 @@ pub fn schema_position(selector: &str) -> usize {
 pub fn kind_label(locale: &Locale, kind: &str) -> String {
     let of_schema =
         || find_schema(kind).map(|schema| locale.lang().pick(&schema.en, &schema.fr).clone());
-    locale
-        .find(&format!("page-kind-{kind}"))
+    find_kind_label(locale, kind)
         .or_else(of_schema)
         .unwrap_or_else(|| as_words(kind))
+}
+
+/// The catalogue's label for a kind, which takes precedence over the schema's.
+///
+/// The id is derived from the name, because a record can have any kind.
+fn find_kind_label(locale: &Locale, kind: &str) -> Option<String> {
+    locale.find(&format!("page-kind-{kind}"))
 }
 
 /// Whether Allod made up this id, for a given record or from a digest. It means nothing to a
@@ -448,15 +462,11 @@ pub fn format_value(locale: &Locale, path: &str, value_type: &str, value: &Value
 /// The words for a text that Allod wrote as a term, a path or a number.
 fn translate_term(locale: &Locale, path: &str, text: &str) -> Option<String> {
     match split_path(path) {
-        ("consumption", _, "commodity") | ("health", _, "measure") => {
-            locale.find(&format!("insights-group-{}", text.replace('_', "-")))
-        }
-        ("consumption", _, "direction" | "quality") => {
-            locale.find(&format!("page-reading-{}", text.replace(' ', "-")))
-        }
-        ("document", _, "category") => locale.find(&format!("documents-category-{text}")),
+        ("consumption", _, "commodity") | ("health", _, "measure") => find_group_name(locale, text),
+        ("consumption", _, "direction" | "quality") => locale.find(reading_term_id(text)?),
+        ("document", _, "category") => locale.find(document_category_id(text)?),
         ("invoice", _, "total" | "vat" | "payable") => Some(locale.money(text.parse().ok()?, "")),
-        (LENT_COPY, _, "lent_for") => locale.find(&format!("purpose-{text}")),
+        (LENT_COPY, _, "lent_for") => locale.find(&purpose_id(text)),
         (LENT_COPY, _, "copy_of") if text == ME => Some(locale.text("page-about-me")),
         (LENT_COPY, _, "copy_of") => Some(plain(&kind_label(locale, split_path(text).0))),
         (FORMER_VALUE, _, "of") => text
@@ -464,6 +474,26 @@ fn translate_term(locale: &Locale, path: &str, text: &str) -> Option<String> {
             .is_ok()
             .then(|| plain(&selector_label(locale, text))),
         _ => None,
+    }
+}
+
+/// The id of the words for a reading's direction or quality, if an import writes this term.
+fn reading_term_id(term: &str) -> Option<&'static str> {
+    match term {
+        "drawn" => Some("page-reading-drawn"),
+        "fed in" | "fed-in" => Some("page-reading-fed-in"),
+        "generated" => Some("page-reading-generated"),
+        "measured" => Some("page-reading-measured"),
+        "estimated" => Some("page-reading-estimated"),
+        _ => None,
+    }
+}
+
+/// The id of the name of a document's category or subtype, if the term is one.
+fn document_category_id(term: &str) -> Option<&'static str> {
+    match DocumentCategory::parse(term) {
+        Some(category) => Some(bills::category_id(category)),
+        None => Subtype::parse(term).map(bills::subtype_id),
     }
 }
 
@@ -651,12 +681,18 @@ fn join_address(mut lines: Vec<(usize, String)>) -> String {
 /// Words the purpose as the end of a sentence, such as "to deliver your order".
 #[must_use]
 pub fn purpose(locale: &Locale, purpose: &str) -> Markup {
-    let id = format!("page-for-{purpose}");
+    let id = purpose_phrase_id(purpose);
     if locale.has(&id) {
         locale.say(&id)
     } else {
         bdi(purpose)
     }
+}
+
+/// The id of a purpose as the end of a sentence. It is derived from the term for the same reason as
+/// [`purpose_id`].
+pub(crate) fn purpose_phrase_id(term: &str) -> String {
+    format!("page-for-{term}")
 }
 
 #[cfg(test)]

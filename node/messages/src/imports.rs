@@ -2,7 +2,7 @@
 //!
 //! The terminal and the page ask the same questions, and the answers form a map.
 
-use allod_api::MailingListJson;
+use allod_api::{MailingListJson, placeholder_id};
 use allod_core::http_client::host_of;
 use allod_formats::import::{
     Column, ColumnSample, Payment, ReadingSum, TableMap, Topic, Understood, mail::Sender,
@@ -10,7 +10,10 @@ use allod_formats::import::{
 use allod_protocol::model::value::Decimal;
 use strum::{EnumString, IntoEnumIterator, IntoStaticStr};
 
-use crate::{Lang, Messages, letter_format::long_date, locale::Locale, plain};
+use crate::{
+    Lang, Messages, insights::figures::find_group_name, letter_format::long_date, locale::Locale,
+    plain,
+};
 
 /// The node's refusal of a table that it cannot read without a guess.
 pub const UNSURE: &str = "node-import-unsure";
@@ -452,12 +455,14 @@ pub fn describe_readings(table: &Understood, lang: Lang) -> Vec<String> {
 fn reading_sentence(sum: &ReadingSum, lang: Lang) -> String {
     let messages = Messages::of(lang);
     let group = plain(&sum.group).replace('_', "-");
-    let number = Locale::new(lang).amount(&sum.amount);
+    let locale = Locale::new(lang);
+    let number = locale.amount(&sum.amount);
     let from = day_text(&sum.from, lang);
     let to = day_text(&sum.to, lang);
     let days = if from == to { 1_u64 } else { 2 };
 
-    let what = messages.text(format!("insights-group-{group}"));
+    let what = find_group_name(&locale, &group)
+        .unwrap_or_else(|| placeholder_id("insights-group", &group));
     let amount = format!("{number}\u{a0}{}", plain(&sum.unit));
     let guesses = u64::from(sum.assumed);
     messages.text(msg!(

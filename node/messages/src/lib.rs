@@ -129,6 +129,22 @@ pub fn event_names() -> Vec<String> {
     names
 }
 
+/// The id of the message about an event.
+///
+/// It is derived from the name, because the catalogues are the list of events: see [`event_names`].
+#[must_use]
+pub fn event_id(name: &str) -> String {
+    format!("event-{}", name.replace('_', "-"))
+}
+
+/// The id of a purpose's name, which the catalogues lack if the term is a newer peer's.
+///
+/// It is derived from the term, because purposes are an open vocabulary and not an enum.
+#[must_use]
+pub fn purpose_id(term: &str) -> String {
+    format!("purpose-{term}")
+}
+
 impl Messages {
     /// The catalogue of a language.
     #[must_use]
@@ -258,7 +274,7 @@ impl Messages {
         attribute: Option<&str>,
         facts: &Facts,
     ) -> String {
-        let purpose = |term: &str| self.format(&format!("purpose-{term}"), None, &Facts::none());
+        let purpose = |term: &str| self.find(&purpose_id(term));
         // A list shows each term next to its translation, since `--purpose` takes the term.
         let listed = |term: &str| {
             purpose(term).map_or_else(|| plain(term), |words| format!("{words} ({term})"))

@@ -83,6 +83,8 @@ impl Locale {
     }
 
     /// The id of the variant of a message that fits this reader and screen, or else `id` itself.
+    ///
+    /// A variant's id is derived from the message's, because a catalogue can give any message one.
     fn variant_id(&self, id: String, output: Output) -> String {
         if self.for_company {
             let for_company = format!("{id}-shop");

@@ -1,6 +1,6 @@
 //! Names the state of a rights request, whether it went over Allod or by letter.
 
-use allod_api::{RequestState, Word};
+use allod_api::{RequestState, Word, placeholder_id};
 
 /// The id of the sentence about a state that a request over Allod can have.
 pub(crate) fn state_id(state: &Word<RequestState>) -> String {
@@ -12,8 +12,7 @@ pub(crate) fn state_id(state: &Word<RequestState>) -> String {
         Some(RequestState::Partly) => "page-request-is-partly",
         Some(RequestState::Refused) => "page-request-is-refused",
         Some(RequestState::Withdrawn) => "page-request-is-withdrawn",
-        // A newer node's word has no message here, and is shown as this id.
-        _ => return format!("page-request-is-{state}"),
+        _ => return placeholder_id("page-request-is", state.as_str()),
     };
     id.to_owned()
 }

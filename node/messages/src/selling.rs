@@ -2,8 +2,9 @@
 
 use allod_api::{
     IntentJson, OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson, Word,
+    placeholder_id,
 };
-use allod_protocol::model::market::ComputedAnswer;
+use allod_protocol::model::market::{Category, ComputedAnswer};
 use serde_json::Value;
 
 use crate::{Facts, Lang, Messages, answers, locale::Locale, plain};
@@ -11,9 +12,20 @@ use crate::{Facts, Lang, Messages, answers, locale::Locale, plain};
 /// The name of a category, such as "Energy".
 #[must_use]
 pub fn category(lang: Lang, word: &str) -> String {
-    Messages::of(lang)
-        .find(&format!("wishes-category-{word}"))
-        .unwrap_or_else(|| plain(word))
+    let id = match Category::parse(word) {
+        Some(Category::Energy) => "wishes-category-energy",
+        Some(Category::Phone) => "wishes-category-phone",
+        Some(Category::Insurance) => "wishes-category-insurance",
+        Some(Category::Bank) => "wishes-category-bank",
+        Some(Category::Home) => "wishes-category-home",
+        Some(Category::Moving) => "wishes-category-moving",
+        Some(Category::Vehicles) => "wishes-category-vehicles",
+        Some(Category::Travel) => "wishes-category-travel",
+        Some(Category::Shopping) => "wishes-category-shopping",
+        Some(Category::Other) => "wishes-category-other",
+        None => return plain(word),
+    };
+    Messages::of(lang).text(id)
 }
 
 /// The answers that a wish shares, each as its label and its value.
@@ -88,9 +100,8 @@ pub fn state_text(lang: Lang, offer: &OwnOfferJson) -> String {
         (None, Word::Known(OfferDelivery::Sent)) => "offers-state-sent",
         (None, Word::Known(OfferDelivery::Queued)) => "offers-state-queued",
         (None, Word::Known(OfferDelivery::Unsent)) => "offers-state-unsent",
-        // A newer node's word has no message here, and is shown as this id.
         (Some(Word::Unknown(word)), _) | (None, Word::Unknown(word)) => {
-            &format!("offers-state-{word}")
+            &placeholder_id("offers-state", word)
         }
     };
     Messages::of(lang).text(id)
@@ -173,11 +184,11 @@ impl Sent {
             (Self::Offer, Some(OfferDelivery::Sent)) => "offers-offer-sent",
             (Self::Offer, Some(OfferDelivery::Queued)) => "offers-offer-queued",
             (Self::Offer, Some(OfferDelivery::Unsent)) => "offers-offer-unsent",
-            (Self::Offer, None) => return format!("offers-offer-{state}"),
+            (Self::Offer, None) => return placeholder_id("offers-offer", state.as_str()),
             (Self::Withdrawal, Some(OfferDelivery::Sent)) => "offers-withdrawal-sent",
             (Self::Withdrawal, Some(OfferDelivery::Queued)) => "offers-withdrawal-queued",
             (Self::Withdrawal, Some(OfferDelivery::Unsent)) => "offers-withdrawal-unsent",
-            (Self::Withdrawal, None) => return format!("offers-withdrawal-{state}"),
+            (Self::Withdrawal, None) => return placeholder_id("offers-withdrawal", state.as_str()),
         };
         id.to_owned()
     }
@@ -187,10 +198,12 @@ impl Sent {
         let id = match (self, state.known()) {
             (Self::Offer, Some(OfferDelivery::Sent)) => "offers-customer-offer-sent",
             (Self::Offer, Some(OfferDelivery::Queued)) => "offers-customer-offer-queued",
-            (Self::Offer, _) => return format!("offers-customer-offer-{state}"),
+            (Self::Offer, _) => return placeholder_id("offers-customer-offer", state.as_str()),
             (Self::Withdrawal, Some(OfferDelivery::Sent)) => "offers-customer-withdrawal-sent",
             (Self::Withdrawal, Some(OfferDelivery::Queued)) => "offers-customer-withdrawal-queued",
-            (Self::Withdrawal, _) => return format!("offers-customer-withdrawal-{state}"),
+            (Self::Withdrawal, _) => {
+                return placeholder_id("offers-customer-withdrawal", state.as_str());
+            }
         };
         id.to_owned()
     }

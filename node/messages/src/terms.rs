@@ -1,6 +1,7 @@
 //! Puts sets of terms and receipts into words.
 
-use allod_api::Text;
+use allod_api::{Text, Word, placeholder_id};
+use allod_protocol::step::command::Mode;
 use itertools::Itertools;
 use serde_json::Value;
 
@@ -8,9 +9,25 @@ use crate::{Lang, Messages, plain};
 
 /// The title of a ready set, or the name of an own one.
 pub fn title(name: &str, lang: Lang) -> String {
-    Messages::of(lang)
-        .find(&format!("terms-set-{}", name.to_lowercase()))
-        .unwrap_or_else(|| plain(name))
+    let id = match name.to_lowercase().as_str() {
+        "built-in" => "terms-set-built-in",
+        "sd-base-dp" => "terms-set-sd-base-dp",
+        "sd-base-a-dp" => "terms-set-sd-base-a-dp",
+        "sd-base-atp-dp" => "terms-set-sd-base-atp-dp",
+        _ => return plain(name),
+    };
+    Messages::of(lang).text(id)
+}
+
+/// The id of the name of a grant's mode.
+#[must_use]
+pub const fn mode_id(mode: Mode) -> &'static str {
+    match mode {
+        Mode::Follow => "mode-follow",
+        Mode::Once => "mode-once",
+        Mode::Reference => "mode-reference",
+        Mode::Give => "mode-give",
+    }
 }
 
 /// The id of a receipt's grant.
@@ -66,7 +83,10 @@ impl ReceiptText {
         let purpose = purpose.trim_start_matches("dpv:");
         self.lines
             .push(messages.text(msg!("receipt-purpose", purpose)));
-        let mode = messages.text(format!("mode-{}", process["mode"].as_text()));
+        let mode = match Word::parse(process["mode"].as_text()) {
+            Word::Known(mode) => messages.text(mode_id(mode)),
+            Word::Unknown(word) => placeholder_id("mode", &word),
+        };
         self.add_labelled("receipt-mode", &mode);
         self.add_labelled("receipt-from", process["from"]["@value"].as_text());
         self.add_labelled("receipt-until", process["until"]["@value"].as_text());
@@ -114,8 +134,8 @@ impl ReceiptText {
         self.add_labelled("receipt-salt", agreement["salt"].as_text());
 
         for signature in items_of(&receipt["signatures"]) {
-            let by = messages.text(format!("receipt-by-{}", signature["by"].as_text()));
-            let about = messages.text(format!("receipt-about-{}", signature["about"].as_text()));
+            let by = messages.text(signer_id(signature["by"].as_text()));
+            let about = messages.text(signed_act_id(signature["about"].as_text()));
             self.add_blank_line();
             self.lines.push(format!("{by} {about}"));
 
@@ -156,4 +176,28 @@ fn personal_data(owner: &Value) -> String {
         .iter()
         .map(|data| data["dct:identifier"].as_text())
         .join(", ")
+}
+
+/// The id of the words for who made a signature of a receipt.
+fn signer_id(by: &str) -> String {
+    let id = match by {
+        "person" => "receipt-by-person",
+        "company" => "receipt-by-company",
+        "domain" => "receipt-by-domain",
+        other => return placeholder_id("receipt-by", other),
+    };
+    id.to_owned()
+}
+
+/// The id of the words for what a signature of a receipt is about.
+fn signed_act_id(about: &str) -> String {
+    let id = match about {
+        "proffer" => "receipt-about-proffer",
+        "counter" => "receipt-about-counter",
+        "accept" => "receipt-about-accept",
+        "decline" => "receipt-about-decline",
+        "loan" => "receipt-about-loan",
+        other => return placeholder_id("receipt-about", other),
+    };
+    id.to_owned()
 }

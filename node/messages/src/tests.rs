@@ -4,7 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_core::failure::NodeRefusal;
 use allod_formats::import::{JsonFault, LooksLike, Reason};
-use allod_protocol::model::{purpose::Purpose, refusal::Refusal, time::Timestamp, value::Type};
+use allod_protocol::{
+    model::{path::Kind, purpose::Purpose, refusal::Refusal, time::Timestamp, value::Type},
+    sharing::terms::sets,
+};
 use strum::IntoEnumIterator;
 
 use super::*;
@@ -201,6 +204,42 @@ fn each_group_of_payments_has_a_name_in_both_languages() {
     }
 }
 
+#[test]
+fn each_event_finds_its_message_in_both_languages() {
+    let names = event_names();
+    assert!(names.len() > 20, "only {} events were found", names.len());
+
+    for name in names {
+        assert!(
+            Lang::iter().all(|lang| Messages::of(lang).has(&event_id(&name))),
+            "{name}"
+        );
+    }
+}
+
+#[test]
+fn each_label_of_a_kind_or_a_field_is_found_by_its_name() {
+    for lang in Lang::iter() {
+        let locale = locale::Locale::new(lang);
+        for id in facts_used(lang).into_keys() {
+            if let Some(kind) = id.strip_prefix("page-kind-") {
+                assert!(Kind::parse(kind).is_ok(), "{id} names no kind");
+                assert_eq!(fields::kind_label(&locale, kind), locale.text(&id));
+            } else if let Some(names) = id.strip_prefix("page-label-") {
+                let (kind, field) = names.split_once('-').unwrap();
+                assert_eq!(fields::field_label(&locale, kind, field), locale.text(&id));
+            }
+        }
+    }
+}
+
+#[test]
+fn each_predefined_set_of_terms_has_a_title() {
+    for (code, _) in sets::PREDEFINED {
+        assert_ne!(terms::title(code, Lang::English), code);
+    }
+}
+
 /// The ids in the sources of these crates of `node`, outside the files that `is_left_out`.
 fn ids_named(crates: &[&str], is_left_out: impl Fn(&std::path::Path) -> bool) -> BTreeSet<String> {
     let known = facts_used(Lang::English).into_keys().collect();
@@ -340,7 +379,11 @@ fn purposes_and_types_have_names_in_both_languages() {
     for lang in Lang::iter() {
         for purpose in Purpose::all() {
             assert!(
-                Messages::of(lang).has(&format!("purpose-{purpose}")),
+                Messages::of(lang).has(&purpose_id(purpose)),
+                "{lang:?} {purpose}"
+            );
+            assert!(
+                Messages::of(lang).has(&fields::purpose_phrase_id(purpose)),
                 "{lang:?} {purpose}"
             );
         }

@@ -108,6 +108,56 @@ fn each_text_that_is_named_like_a_message_of_the_page_is_one() {
 }
 
 #[test]
+fn each_operation_that_the_audit_has_words_for_is_a_handler() {
+    let code = ["", "app", "company", "daemon", "page", "person"]
+        .map(code_of)
+        .concat();
+    let ids = facts_used(Lang::English);
+    let operations = ids
+        .keys()
+        .filter_map(|id| id.strip_prefix("audit-operation-"));
+
+    for operation in operations {
+        let handler = operation.replace('-', "_");
+        let is_function = code.contains(&format!("fn {handler}("));
+        let is_closure = code.contains(&format!("{handler}=|"));
+        // The page reports what it changes without a route.
+        let is_reported = code.contains(&format!(r#"AuditAttempt::new("{handler}")"#));
+        assert!(
+            is_function || is_closure || is_reported,
+            "no handler is named {handler}"
+        );
+    }
+}
+
+#[test]
+fn each_check_of_the_doctor_has_a_name_in_both_languages() {
+    let code = ["", "company", "daemon", "home"].map(code_of).concat();
+    let openings = [
+        "Check::passed(",
+        "Check::problem(",
+        "Check::from_failure(",
+        "const NAME:&str=",
+    ];
+    let names: Vec<&str> = openings
+        .iter()
+        .flat_map(|opening| code.split(opening).skip(1))
+        .filter_map(|rest| rest.strip_prefix('"')?.split('"').next())
+        .collect();
+    assert!(names.len() > 30, "only {} checks were found", names.len());
+
+    for lang in Lang::iter() {
+        let known = facts_used(lang);
+        for name in &names {
+            assert!(
+                known.contains_key(&format!("check-{name}")),
+                "{lang:?} {name}"
+            );
+        }
+    }
+}
+
+#[test]
 fn commas_and_brackets_inside_a_value_name_no_argument() {
     let found = uses(
         r#"locale.say(msg!("a",one=f(x,')',y),two="\",z)",three));screen.say("b");row.text("c")"#,

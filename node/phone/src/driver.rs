@@ -16,7 +16,7 @@ use allod_core::{
     commit::Uncommitted,
     disk_space::DiskWatch,
     event_buffer::EventBuffer,
-    failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal, UnknownOutcomeCause},
     limits::BATCH_EVENTS_MAX,
     market::{
         client_pool::ClientPool,
@@ -386,8 +386,5 @@ impl RunningEngine<'_> {
 
 /// The failure for a caller whose order the driver dropped as it ended.
 pub fn outcome_unknown() -> Failure {
-    NodeRefusal::OutcomeUnknown {
-        cause: "other".to_owned(),
-    }
-    .into()
+    NodeRefusal::outcome_unknown(UnknownOutcomeCause::Other).into()
 }

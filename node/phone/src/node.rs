@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 use allod_api::{
     ChangePassphrase, DoctorJson, DownloadBackup, GrantCounts, Lock, NodeReach, NodeRole,
     PeerCounts, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Unlock, VaultJson,
-    VaultState,
+    VaultProtection, VaultState,
 };
 use allod_app::{
     devices, domain,
@@ -283,7 +283,7 @@ async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<Protectio
     drop(node().open_vault(request.old, request.phrase)?);
     node().request(Order::RemovePassphrase).await?;
     Ok(ProtectionJson {
-        protection: "none".to_owned(),
+        protection: VaultProtection::None.into(),
     })
 }
 

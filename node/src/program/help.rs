@@ -193,7 +193,7 @@ fn overview_template(groups: &[Group], all: &Command, messages: &Messages) -> St
         .unwrap_or_default();
     let row = |verb: &str| {
         let names = name_with_aliases(verb, all);
-        Command::new(format!("{names:width$}")).about(messages.text(format!("help-{verb}")))
+        Command::new(format!("{names:width$}")).about(messages.text(help_id(&[verb])))
     };
 
     let mut sections = String::new();
@@ -228,7 +228,7 @@ fn localize(command: Command, id: &str, messages: &Messages) -> Command {
         messages.text("help-heading-usage")
     );
     let command = command
-        .about(messages.text(format!("help-{id}")))
+        .about(messages.text(help_id(&[id])))
         .help_template(template);
 
     let mut position = 0;
@@ -256,8 +256,8 @@ fn localize_argument(arg: Arg, command_id: &str, position: usize, messages: &Mes
     };
 
     let option = arg.get_id().as_str().replace('_', "-");
-    let own_id = format!("help-{command_id}-{option}");
-    let shared_id = format!("help-any-{option}");
+    let own_id = help_id(&[command_id, &option]);
+    let shared_id = help_id(&["any", &option]);
     let text_id = if messages.has(&own_id) {
         &own_id
     } else {
@@ -272,10 +272,18 @@ fn localize_argument(arg: Arg, command_id: &str, position: usize, messages: &Mes
         .hide_default_value(takes_values)
 }
 
+/// The id of a help text, from the names of a command and of its option.
+///
+/// It is derived, because each command and option that clap knows has one. A test looks them all up
+/// in both catalogues.
+fn help_id(names: &[&str]) -> String {
+    format!("help-{}", names.join("-"))
+}
+
 /// The text below a command's help, with further notes and its JSON keys.
 fn after_help(verb: &str, messages: &Messages) -> String {
     let mut parts = Vec::new();
-    parts.extend(messages.find(&format!("help-{verb}-more")));
+    parts.extend(messages.find(&help_id(&[verb, "more"])));
 
     let keys = allod_cli::notes(verb).json_keys();
     if !keys.is_empty() {

@@ -184,11 +184,7 @@ impl OperationEntry {
         }
 
         if route.is_upload {
-            operation["requestBody"] = request_body(
-                "application/octet-stream",
-                &schema_of([Type("string"), Format("binary")]),
-                true,
-            );
+            operation["requestBody"] = upload_request_body();
         } else if self.has_body {
             operation["requestBody"] = json_request_body(request, schemas);
         }
@@ -253,7 +249,7 @@ fn json_request_body(mut request: TypeSchemas, schemas: &mut Value) -> Value {
     let mut body = resolve_ref(&schema, schemas).clone();
     add_cross_field_constraints(&mut body, &owner);
     let is_required = body.get("required").is_some() || body["additionalProperties"] != false;
-    request_body("application/json", &schema, is_required)
+    json!({ "content": { "application/json": { "schema": schema } }, "required": is_required })
 }
 
 /// The document of these operations. `refused` describes the error response that all of them have.
@@ -302,8 +298,10 @@ pub fn build_document(
     })
 }
 
-fn request_body(media_type: &str, schema: &Value, is_required: bool) -> Value {
-    json!({ "content": { media_type: { "schema": schema } }, "required": is_required })
+/// The body of an operation that takes the bytes of a file.
+fn upload_request_body() -> Value {
+    let schema = schema_of([Type("string"), Format("binary")]);
+    json!({ "content": { "application/octet-stream": { "schema": schema } }, "required": true })
 }
 
 #[derive(Serialize)]

@@ -6,7 +6,7 @@
 
 use std::path::PathBuf;
 
-use allod_api::{ChangePassphrase, ProtectionJson, Request, Secret};
+use allod_api::{ChangePassphrase, ProtectionJson, Request, Secret, VaultProtection};
 use allod_client::ClientError;
 use allod_core::failure::NodeRefusal;
 use allod_crypto::ProtectionKind;
@@ -86,12 +86,12 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> CliResult {
                 &mut allod_platform::rng(),
             )?;
             let protection = if args.no_passphrase {
-                "none"
+                VaultProtection::None
             } else {
-                "passphrase"
+                VaultProtection::Passphrase
             };
             response::to_json(&ProtectionJson {
-                protection: protection.to_owned(),
+                protection: protection.into(),
             })?
         }
         (outcome, _) => outcome.explain_error(session)?,

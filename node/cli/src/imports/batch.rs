@@ -18,7 +18,7 @@ use allod_client::{
     Body,
     imports::{
         files::{Content, InputFile},
-        survey::send_survey,
+        survey::{SurveyMode, send_survey},
     },
 };
 use allod_core::failure::Failure;
@@ -328,17 +328,33 @@ impl<'c> ImportBatch<'c> {
         import: Option<&str>,
     ) -> CliResult<ImportFile> {
         let args = self.args;
-        let (confirmed_map, ask, dry_run, yes) = match sending {
-            Attempt::First => (None, args.ask, args.dry_run, args.yes),
-            Attempt::Preview(map) => (Some(map), true, true, false),
-            Attempt::Answered { map, yes, .. } => (map, false, args.dry_run, yes),
+        let mut request = ImportFile {
+            dry_run: args.dry_run,
+            me: args.me,
+            ..ImportFile::new()
+        };
+        let confirmed_map = match sending {
+            Attempt::First => {
+                request.ask = args.ask;
+                request.yes = args.yes;
+                None
+            }
+            Attempt::Preview(map) => {
+                request.ask = true;
+                request.dry_run = true;
+                Some(map)
+            }
+            Attempt::Answered { map, yes, replace } => {
+                request.yes = yes;
+                request.replace = replace;
+                map
+            }
         };
         let map_from_file = args
             .map
             .as_deref()
             .map(table_map::read_map_file)
             .transpose()?;
-        let replace = matches!(sending, Attempt::Answered { replace: true, .. });
 
         // A map from the person's answers already names the kind.
         let kind = if confirmed_map.is_some() {
@@ -346,21 +362,14 @@ impl<'c> ImportBatch<'c> {
         } else {
             args.kind.as_ref()
         };
-        let request = ImportFile {
-            dry_run,
-            me: args.me,
-            yes,
-            ask,
-            replace,
-            ..ImportFile::new()
-        }
-        .name(&file.name)
-        .format(args.format.as_ref())
-        .kind(kind)
-        .map(confirmed_map.or(map_from_file.as_deref()))
-        .about(args.about.as_ref())
-        .number(args.number.as_ref())
-        .import(import);
+        let request = request
+            .name(&file.name)
+            .format(args.format.as_ref())
+            .kind(kind)
+            .map(confirmed_map.or(map_from_file.as_deref()))
+            .about(args.about.as_ref())
+            .number(args.number.as_ref())
+            .import(import);
         Ok(request)
     }
 
@@ -380,7 +389,12 @@ impl<'c> ImportBatch<'c> {
                 self.upload(&request, Body::from_bytes(bytes.clone())).await
             }
             Content::Mail(survey) => {
-                send_survey(&session.client, &file.name, survey, import, args.dry_run)
+                let mode = if args.dry_run {
+                    SurveyMode::DryRun
+                } else {
+                    SurveyMode::Store
+                };
+                send_survey(&session.client, &file.name, survey, import, mode)
                     .await
                     .explain_error(session)
             }

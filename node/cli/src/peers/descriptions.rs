@@ -98,7 +98,7 @@ pub fn require_can_receive_grant(peer: &PeerJson) -> CliResult {
     let doubt = doubts::overriding_state(&peer.doubts);
     let peer = plain(&peer.peer);
     let refusal = match state.known() {
-        _ if doubt == Some("paused") => Refusal::PeerPaused { peer },
+        _ if doubt == Some(doubts::OverridingState::Paused) => Refusal::PeerPaused { peer },
         _ if doubt.is_some() => Refusal::Contested { peer },
         Some(PeerState::Pending) => Refusal::PeerPending { peer },
         Some(PeerState::Closed) => Refusal::PeerClosed { peer },

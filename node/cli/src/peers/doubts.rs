@@ -14,12 +14,21 @@ pub fn doubt_message(peer: &str, doubt: &DoubtJson) -> Message {
     }
 }
 
-/// Returns the word that replaces a peer's state if a doubt is more important.
+/// A state that a doubt puts a relationship in.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum OverridingState {
+    Contested,
+    Paused,
+}
+
+/// Returns the state that replaces a peer's own if a doubt is more important.
 #[must_use]
-pub fn overriding_state(doubts: &[DoubtJson]) -> Option<&'static str> {
+pub fn overriding_state(doubts: &[DoubtJson]) -> Option<OverridingState> {
     doubts.iter().find_map(|doubt| match doubt.id.as_str() {
-        "doubt-contested" | "doubt-we-are-replaced" | "doubt-we-are-contested" => Some("contested"),
-        DoubtJson::PAUSED => Some("paused"),
+        "doubt-contested" | "doubt-we-are-replaced" | "doubt-we-are-contested" => {
+            Some(OverridingState::Contested)
+        }
+        DoubtJson::PAUSED => Some(OverridingState::Paused),
         _ => None,
     })
 }

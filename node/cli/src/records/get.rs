@@ -8,7 +8,7 @@ use std::io::{self, IsTerminal};
 use allod_api::{
     FieldJson, ListRecords, PassOn, ReadFields, ReadHistory, RecordJson, claims_age, value_text,
 };
-use allod_messages::plain_lines;
+use allod_messages::{plain, plain_lines};
 use allod_protocol::model::{
     answer::SOURCE_COMPUTED,
     path::{FieldPath, Kind},
@@ -22,7 +22,7 @@ use crate::terminal::{
     CliResult, PagingArgs, Row, Session,
     formatting::{describe_subject, fit_cell, safe_text},
     row::print_table,
-    screen::{eprint_message, print, translate, translate_term},
+    screen::{eprint_message, print, translate, translate_word},
 };
 
 /// Fields of a record that a line of `list` names.
@@ -128,10 +128,24 @@ fn field_row(item: &FieldJson) -> Row {
     row! {
         "column-path" => item.path,
         "column-value" => value_cell(item),
-        "column-type" => translate_term("type", &item.r#type),
+        "column-type" => translate_word(&item.r#type, type_id),
         "column-at" => item.at,
         "column-source" => source,
         "column-about" => describe_subject(&item.about),
+    }
+}
+
+const fn type_id(value_type: Type) -> &'static str {
+    match value_type {
+        Type::Text => "type-text",
+        Type::Integer => "type-integer",
+        Type::Decimal => "type-decimal",
+        Type::Boolean => "type-boolean",
+        Type::Date => "type-date",
+        Type::Instant => "type-instant",
+        Type::Bytes => "type-bytes",
+        Type::List => "type-list",
+        Type::Map => "type-map",
     }
 }
 
@@ -152,7 +166,9 @@ fn describe_source(source: &str) -> String {
         Some(("peer", name)) => name.to_owned(),
         Some(("given", name)) => translate(msg!("source-given-by", name)),
         Some(("import", name)) => translate(msg!("source-import-of", name)),
-        _ => translate_term("source", source),
+        None if source == SOURCE_COMPUTED => translate("source-computed"),
+        None if source == "typed" => translate("source-typed"),
+        _ => plain(source),
     }
 }
 

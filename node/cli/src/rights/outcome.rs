@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 use allod_api::{
     AnswerRight, Items, KindKeptJson, Lend, OutcomeWord, PreviewRight, ReadFields, ReadRightValues,
     RequestJson, RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson,
-    ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, is_annex, retain_lendable, value_text,
+    ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, placeholder_id, retain_lendable, value_text,
 };
 use allod_messages::{Facts, fields::split_path, plain, record_text::name_in};
 use allod_protocol::{
-    exchanges::rights::{CONCLUDED, path_covers},
+    exchanges::rights::{COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, path_covers},
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Code},
     step::command::Mode,
 };
@@ -72,10 +72,11 @@ fn render_tallies(heading: &str, tallies: &[RightTallyJson]) -> String {
     }
 
     for tally in tallies {
-        let what = if is_annex(&tally.kind) {
-            translate(format!("page-kind-{}", tally.kind))
-        } else {
-            tally.fields.join(", ")
+        let what = match tally.kind.as_str() {
+            LENT_COPY => translate("page-kind-lent_copy"),
+            FORMER_VALUE => translate("page-kind-former_value"),
+            COMPANY_LOG => translate("page-kind-company_log"),
+            _ => tally.fields.join(", "),
         };
         let id = if tally.lent {
             "rights-tally-lent"
@@ -290,10 +291,14 @@ async fn fetch_preview_text(
 
 fn render_affected_records(request: &RequestJson, preview: &RightPreviewJson) -> Option<String> {
     if preview.corrections.is_empty() {
-        return Some(render_tallies(
-            &request.right.message("rights-would"),
-            preview.touches.as_ref()?,
-        ));
+        let heading = match request.right {
+            RightWord::Access => "rights-would-access",
+            RightWord::Port => "rights-would-port",
+            RightWord::Erase => "rights-would-erase",
+            RightWord::Rectify => "rights-would-rectify",
+            other => &placeholder_id("rights-would", other.word()),
+        };
+        return Some(render_tallies(heading, preview.touches.as_ref()?));
     }
 
     let table = tabulate(&preview.corrections, |correction| {
@@ -416,7 +421,7 @@ pub async fn lend(session: &Session, args: LendArgs) -> CliResult {
             &values,
             purpose.as_str(),
             until,
-            Some("once"),
+            &Mode::Once.into(),
             consent,
         )?;
     }

@@ -19,9 +19,9 @@ use std::{
     },
 };
 
-use allod_api::{MaybeTime, Text};
+use allod_api::{MaybeTime, Text, Word};
 use allod_formats::{text::plain_json, time_text};
-use allod_messages::{Facts, Lang, Message, Messages, locale::Locale, plain};
+use allod_messages::{Facts, Lang, Message, Messages, locale::Locale, plain, purpose_id};
 use allod_platform::terminal;
 use allod_protocol::model::{id::abbreviate_ids, purpose::Purpose};
 use comfy_table::{
@@ -333,8 +333,21 @@ pub fn has_message(id: &str) -> bool {
     screen().messages.has(id)
 }
 
-/// Translates a JSON word by the message `FAMILY-WORD`, such as `state-active`. Without one, it
-/// returns the word.
+/// Translates a word of an answer by the message that `message_id` names. A newer node's word is
+/// shown as it is.
+#[must_use]
+pub fn translate_word<T: Copy>(word: &Word<T>, message_id: fn(T) -> &'static str) -> String {
+    match word {
+        Word::Known(case) => translate(message_id(*case)),
+        Word::Unknown(word) => plain(word),
+    }
+}
+
+/// Translates a term by the message `FAMILY-TERM`, such as `check-disk`. Without one, it returns
+/// the term.
+///
+/// The id is derived, for sets that no enum lists: any part of a node can add a check to the
+/// doctor. A closed set uses [`translate_word`].
 #[must_use]
 pub fn translate_term(family: &str, word: &(impl Text + ?Sized)) -> String {
     let word = word.as_text();
@@ -349,10 +362,11 @@ pub fn translate_term(family: &str, word: &(impl Text + ?Sized)) -> String {
 /// A purpose in the reader's language; a term that this program does not know is shown as it is.
 #[must_use]
 pub fn purpose_name(name: &str) -> String {
-    match Purpose::parse(name) {
-        Ok(purpose) => translate_term("purpose", purpose.as_str()),
-        Err(_) => plain(name),
-    }
+    let Ok(purpose) = Purpose::parse(name) else {
+        return plain(name);
+    };
+    let translated = screen().messages.find(&purpose_id(purpose.as_str()));
+    translated.unwrap_or_else(|| plain(purpose.as_str()))
 }
 
 /// Formats the time of an answer for people. A missing one gives an empty text.
@@ -709,5 +723,9 @@ mod tests {
         assert_eq!(purpose_name("TeleportationOfGoods"), "TeleportationOfGoods");
         assert_eq!(translate_term("grant-state", "of_2031"), "of_2031");
         assert_eq!(translate_term("grant-state", ""), "");
+
+        let mode = |word| translate_word(&Word::parse(word), allod_messages::terms::mode_id);
+        assert_eq!(mode("once"), translate("mode-once"));
+        assert_eq!(mode("of_2031\u{1b}"), "of_2031");
     }
 }

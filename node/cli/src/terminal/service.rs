@@ -25,6 +25,8 @@ use super::{
 
 /// How long a started node may take to answer. After a power cut it reads its whole store.
 const START_DEADLINE: Duration = Duration::from_secs(20);
+/// How long a node that was asked to stop may go on answering.
+const STOP_DEADLINE: Duration = Duration::from_secs(20);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 #[derive(Serialize)]
@@ -102,7 +104,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
     if !is_running(session).await {
         unit.start(file.as_deref()).map_err(autostart_error)?;
     }
-    if wait_for_state(session, NodeState::Running).await {
+    if wait_until(async || is_running(session).await, START_DEADLINE).await {
         return Ok(());
     }
 
@@ -122,24 +124,42 @@ async fn remove(session: &Session, unit: &Autostart) -> CliResult {
     unit.remove().at_path(&unit.file)?;
     if !unit.manager.supervises() && is_running(session).await {
         session.call_raw(Stop::new()).await?;
-        wait_for_state(session, NodeState::Stopped).await;
+        require_stop(async || is_running(session).await, STOP_DEADLINE).await?;
     }
     Ok(())
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum NodeState {
-    Running,
-    Stopped,
+/// Waits for a node that was asked to stop, and fails if it still runs after `deadline`.
+async fn require_stop(is_running: impl AsyncFn() -> bool, deadline: Duration) -> CliResult {
+    if wait_until(async || !is_running().await, deadline).await {
+        Ok(())
+    } else {
+        Err(CliError::failed(Code::Failed, "cli-service-still-runs"))
+    }
 }
 
-/// Waits until the node is in this state. Returns whether that happened in time.
-async fn wait_for_state(session: &Session, state: NodeState) -> bool {
-    let should_run = state == NodeState::Running;
+/// Polls until the condition holds. Returns whether it did within `deadline`.
+async fn wait_until(condition: impl AsyncFn() -> bool, deadline: Duration) -> bool {
     let wait = async {
-        while is_running(session).await != should_run {
+        while !condition().await {
             sleep(POLL_INTERVAL).await;
         }
     };
-    tokio::time::timeout(START_DEADLINE, wait).await.is_ok()
+    tokio::time::timeout(deadline, wait).await.is_ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn removing_the_service_fails_if_the_node_does_not_stop_in_time() {
+        let stopped = require_stop(async || false, Duration::ZERO).await;
+        assert!(stopped.is_ok());
+
+        let still_running = require_stop(async || true, Duration::ZERO).await;
+        assert!(
+            matches!(still_running, Err(CliError::Failed(failure)) if failure.id == "cli-service-still-runs")
+        );
+    }
 }

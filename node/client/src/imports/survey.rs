@@ -9,6 +9,15 @@ use crate::{Client, ClientError};
 /// This many senders fit in one request body, even with the longest names.
 const SENDERS_PER_REQUEST: usize = 1_000;
 
+/// Whether the node stores what it is sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SurveyMode {
+    /// It stores the senders.
+    Store,
+    /// It only reports what it would store.
+    DryRun,
+}
+
 /// Sends a survey to the node. The answer is that of an import, with the number of `mails`.
 ///
 /// `import` is the whole id of an import that the senders join.
@@ -20,7 +29,7 @@ pub async fn send_survey(
     name: &str,
     survey: &Survey,
     import: Option<&str>,
-    dry_run: bool,
+    mode: SurveyMode,
 ) -> Result<ImportedJson, ClientError> {
     let mut total = ImportedJson {
         import: import.map(str::to_owned),
@@ -37,7 +46,7 @@ pub async fn send_survey(
             .collect();
         let request = ImportSenders::new(name, batch)
             .import(total.import.as_ref())
-            .dry_run(dry_run);
+            .dry_run(mode == SurveyMode::DryRun);
         total.add(name, client.call(request).await?);
         if senders.len() == 0 {
             return Ok(total);

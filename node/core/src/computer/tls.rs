@@ -25,7 +25,10 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio_rustls::TlsAcceptor;
 use zeroize::Zeroizing;
 
-use crate::{failure::NodeRefusal, system::locked};
+use crate::{
+    failure::{NodeRefusal, TlsFault},
+    system::locked,
+};
 
 /// A connection, with or without TLS.
 pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
@@ -79,11 +82,15 @@ impl Certificate {
                 tracing::info!(port, "the certificate was reloaded");
                 return;
             }
-            Ok(Err(NodeRefusal::GatewayTls { fault, .. })) => match fault.as_str() {
-                "certificate" => "its file holds no certificate in PEM format",
-                "key" => "its key's file holds no private key in PEM format",
-                _ => "the key does not match it, or is of an unusable type",
-            },
+            Ok(Err(NodeRefusal::GatewayTls { fault, .. })) => {
+                if fault == TlsFault::NoCertificate.as_str() {
+                    "its file holds no certificate in PEM format"
+                } else if fault == TlsFault::NoKey.as_str() {
+                    "its key's file holds no private key in PEM format"
+                } else {
+                    "the key does not match it, or is of an unusable type"
+                }
+            }
             Ok(Err(_)) | Err(_) => "its file or its key's file can't be read",
         };
 
@@ -132,9 +139,9 @@ pub async fn accept(
 
 impl LoadedCertificate {
     fn from_files(chain: &Path, key: &Path) -> Result<Self, NodeRefusal> {
-        let unusable = |path: &Path, fault: &str| NodeRefusal::GatewayTls {
+        let unusable = |path: &Path, fault: TlsFault| NodeRefusal::GatewayTls {
             path: display_path(path),
-            fault: fault.into(),
+            fault: fault.as_str().to_owned(),
         };
 
         let certificates = CertificateDer::pem_slice_iter(&read_secret_file(chain)?)
@@ -143,9 +150,9 @@ impl LoadedCertificate {
         let own = certificates
             .first()
             .cloned()
-            .ok_or_else(|| unusable(chain, "certificate"))?;
+            .ok_or_else(|| unusable(chain, TlsFault::NoCertificate))?;
         let private_key = PrivateKeyDer::from_pem_slice(&read_secret_file(key)?)
-            .map_err(|_| unusable(key, "key"))?;
+            .map_err(|_| unusable(key, TlsFault::NoKey))?;
 
         let config = ServerConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()
@@ -154,7 +161,7 @@ impl LoadedCertificate {
                     .with_no_client_auth()
                     .with_single_cert(certificates, private_key)
             })
-            .map_err(|_| unusable(key, "other"))?;
+            .map_err(|_| unusable(key, TlsFault::UnusableKey))?;
         Ok(Self {
             config: Arc::new(config),
             end_entity: own,

@@ -14,6 +14,7 @@ use allod_finance::{
 };
 use allod_messages::{
     assistants::text::{VALUE_MAX_CHARS, visible_text},
+    insights::figures::group_name,
     locale::Locale,
 };
 use allod_protocol::{
@@ -186,7 +187,7 @@ fn category_items(locale: &Locale, books: &Books, first_day: Date) -> Vec<String
     let mut totals = books.totals(&filter, PeriodLength::Whole, GroupBy::Category);
     totals.sort_by_key(|total| Reverse(total.amount));
 
-    let name = |total: &Total<'_>| locale.text(format!("insights-group-{}", total.group));
+    let name = |total: &Total<'_>| group_name(locale, total.group);
     totals
         .iter()
         .map(|total| format!("{} {}", name(total), format_total(locale, total)))

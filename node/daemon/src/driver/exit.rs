@@ -1,7 +1,7 @@
 //! Why the engine's thread ends, and what its waiting callers are told.
 
 use allod_core::{
-    failure::{Failure, NodeRefusal},
+    failure::{Failure, NodeRefusal, UnknownOutcomeCause},
     lease::ShardEnd,
 };
 use allod_protocol::{model::refusal::Refusal, step::store::StoreFault};
@@ -27,15 +27,12 @@ impl ThreadExit {
     /// The failure for a command that the engine has handled, whose commit may have happened.
     pub(super) fn failure_after_handling(&self) -> Failure {
         let cause = match self {
-            Self::Store(StoreFault::Full) => "full",
-            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => "other",
-            Self::Shard(_) => "shard",
+            Self::Store(StoreFault::Full) => UnknownOutcomeCause::DiskFull,
+            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => UnknownOutcomeCause::Other,
+            Self::Shard(_) => UnknownOutcomeCause::ShardLost,
             _ => return self.to_failure(),
         };
-        NodeRefusal::OutcomeUnknown {
-            cause: cause.to_owned(),
-        }
-        .into()
+        NodeRefusal::outcome_unknown(cause).into()
     }
 
     /// The failure for an order that changed no row.

@@ -79,9 +79,15 @@ pub fn payment_label([counterparty, description]: [String; 2]) -> String {
 
 /// The name of a category, or of what a meter counts.
 pub fn group_name(locale: &Locale, group: &str) -> String {
-    locale
-        .find(&format!("insights-group-{}", group.replace('_', "-")))
-        .unwrap_or_else(|| plain(group))
+    find_group_name(locale, group).unwrap_or_else(|| plain(group))
+}
+
+/// Like [`group_name`], but `None` if the catalogue has no name for the group.
+///
+/// The id is derived from the group, because categories come from a data table and a record can
+/// name any commodity.
+pub(crate) fn find_group_name(locale: &Locale, group: &str) -> Option<String> {
+    locale.find(&format!("insights-group-{}", group.replace('_', "-")))
 }
 
 /// A month's name from one of the catalogue's lists.

@@ -3,7 +3,7 @@
 use allod_api::{
     AnswerFile, ClockStart, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium,
     MoveRole, NextStep, OwnReply, Proceeding, ReplyKind, ReplyMatch, RequestState, RightWord,
-    StepKind, Word, is_privacy_mailbox,
+    StepKind, Word, is_privacy_mailbox, placeholder_id,
 };
 use allod_protocol::model::{
     path::{FieldPath, Path},
@@ -100,9 +100,8 @@ pub fn advice(view: &LetterJson, lang: Lang) -> Option<String> {
         (Some(NextStep::Complain), true) => "letter-next-complain-now",
         (Some(NextStep::Inquire), false) => "letter-next-inquire",
         (Some(NextStep::Inquire), true) => "letter-next-inquire-now",
-        // A newer node's word has no message here, and is shown as this id.
-        (_, false) => &format!("letter-next-{next}"),
-        (_, true) => &format!("letter-next-{next}-now"),
+        (_, false) => &placeholder_id("letter-next", next.as_str()),
+        (_, true) => &placeholder_id("letter-next", &format!("{next}-now")),
     };
     Some(sentence(view, lang, id, view.standing.next_on))
 }
@@ -126,7 +125,7 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
         Word::Known(ClockStart::Received) => "letter-counted-received",
         Word::Known(ClockStart::Sent) => "letter-counted-sent",
         Word::Known(ClockStart::Post) => "letter-counted-post",
-        Word::Unknown(word) => &format!("letter-counted-{word}"),
+        Word::Unknown(word) => &placeholder_id("letter-counted", word),
     };
     let mut notes = vec![sentence(view, lang, counted_id, standing.start)];
 
@@ -417,9 +416,15 @@ fn ics_text(text: &str) -> String {
 
 /// One of a request's questions, or a path that it names, in the reader's words.
 pub fn question_text(lang: Lang, asked: &str) -> String {
-    Messages::of(lang)
-        .find(&format!("letter-question-{asked}"))
-        .unwrap_or_else(|| path_label(asked, lang))
+    let id = match asked {
+        "copy" => "letter-question-copy",
+        "purposes" => "letter-question-purposes",
+        "source" => "letter-question-source",
+        "recipients" => "letter-question-recipients",
+        "retention" => "letter-question-retention",
+        path => return path_label(path, lang),
+    };
+    Messages::of(lang).text(id)
 }
 
 /// What happened to a file of an answer.

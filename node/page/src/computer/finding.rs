@@ -7,7 +7,10 @@ use allod_api::{
     AddCompany, CNIL, CompanyJson, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory,
     ShowDirectoryLists, Text, UpdateDirectory, Url,
 };
-use allod_client::{ClientError, imports::survey::send_survey};
+use allod_client::{
+    ClientError,
+    imports::survey::{SurveyMode, send_survey},
+};
 use allod_core::country;
 use allod_protocol::model::refusal::Code;
 use axum::extract::{DefaultBodyLimit, Request};
@@ -77,9 +80,15 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
         ..
     } = Upload::read(form).await;
     if let Some((name, survey)) = mail {
-        send_survey(context.page.client(), &name, &survey, None, false)
-            .await
-            .map_err(|error| context.trouble(&error))?;
+        send_survey(
+            context.page.client(),
+            &name,
+            &survey,
+            None,
+            SurveyMode::Store,
+        )
+        .await
+        .map_err(|error| context.trouble(&error))?;
         context.say_next(msg!("companies-mail-read", count = survey.mails));
         *locked(&context.page.kept::<LastUpload>().people) = survey.people;
     } else if !files.is_empty() && stopped.is_empty() {

@@ -11,7 +11,10 @@ use allod_api::{
     BroughtState, HeldBackJson, IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson,
     ListImports, RemovePath, SetFields, SetItemJson, SkippedJson,
 };
-use allod_client::{Body, ClientError, imports::survey::send_survey};
+use allod_client::{
+    Body, ClientError,
+    imports::survey::{SurveyMode, send_survey},
+};
 use allod_formats::import::{EXPORTS, Format, Member, Understood};
 use allod_messages::{Facts, describe_skipped, fields};
 use axum::{
@@ -272,7 +275,7 @@ async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome
             &name,
             &survey,
             import_of(&outcomes),
-            false,
+            SurveyMode::Store,
         )
         .await?);
         outcomes.push(Outcome::new(name, read));

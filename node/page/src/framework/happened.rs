@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_api::{EntryJson, ReadLatest, ShowUseTotals, Text, Time, to_texts};
+use allod_api::{EntryDirection, EntryJson, ReadLatest, ShowUseTotals, Text, Time, to_texts};
 use allod_messages::{
     fields::{self, FieldGroup, as_strs},
     locale::{bdi, marked},
@@ -176,7 +176,7 @@ fn events(entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> 
 
 /// Describes a log entry in a sentence. Returns `None` for entries that only concern the nodes.
 fn tell(entry: &EntryJson) -> Option<Event> {
-    let ours = entry.direction == "sent";
+    let ours = entry.direction == EntryDirection::Sent;
     let facts = &entry.summary_of.facts;
     let fact = |name: &str| facts.get(name).map_or("", Text::as_text);
     let by_rule = fact("by") == "rule";

@@ -3,8 +3,8 @@
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use allod_api::{
-    CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, READING_DAYS_ENOUGH,
-    RequirementJson, TariffJson, TariffRateJson, Time, UsageJson, to_texts,
+    CheckedBy, ComparedJson, EstimateReason, MonthCostJson, OfferNumber, OfferSource,
+    READING_DAYS_ENOUGH, RequirementJson, TariffJson, TariffRateJson, Time, UsageJson, to_texts,
 };
 use allod_app::{
     books::books,
@@ -205,16 +205,16 @@ impl Ranker {
                 .map(|one| self.requirement(one, &offer.price.currency)),
         );
         let spread = if self.typed.is_some() {
-            "typed_usage"
+            EstimateReason::TypedUsage
         } else {
-            "coarse_readings"
+            EstimateReason::CoarseReadings
         };
 
         let reasons = cost.iter().flat_map(|cost| {
             [
-                cost.scaled_from_days.map(|_| "few_days"),
+                cost.scaled_from_days.map(|_| EstimateReason::FewDays),
                 cost.is_spread.then_some(spread),
-                cost.has_cut_readings.then_some("cut_readings"),
+                cost.has_cut_readings.then_some(EstimateReason::CutReadings),
             ]
         });
         let room = self
@@ -238,7 +238,7 @@ impl Ranker {
             unpriced_because: unpriced,
             saves: None,
             estimated: cost.as_ref().is_some_and(Cost::is_estimated),
-            estimated_because: to_texts(reasons.flatten()),
+            estimated_because: reasons.flatten().map(Into::into).collect(),
             tariff: stated(
                 &offer.price,
                 tariff::foreign_zone(&offer.price, self.books.newest_year()),

@@ -58,7 +58,7 @@ impl Listener {
 
     pub fn bind_named(name: &Path) -> io::Result<Self> {
         Ok(Self {
-            waiting: create_instance(name, true)?.into(),
+            waiting: create_instance(name, Instance::First)?.into(),
             name: name.to_owned(),
         })
     }
@@ -66,7 +66,10 @@ impl Listener {
     pub async fn accept(&self) -> io::Result<Stream> {
         let mut waiting = self.waiting.lock().await;
         let connected = waiting.connect().await;
-        let taken = std::mem::replace(&mut *waiting, create_instance(&self.name, false)?);
+        let taken = std::mem::replace(
+            &mut *waiting,
+            create_instance(&self.name, Instance::Further)?,
+        );
         connected.map(|()| Box::new(taken) as Stream)
     }
 }
@@ -76,12 +79,20 @@ impl Listener {
     unsafe_code,
     reason = "tokio takes a security descriptor only as a pointer"
 )]
-fn create_instance(name: &Path, is_first: bool) -> io::Result<NamedPipeServer> {
+/// Which instance of a named pipe is created.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Instance {
+    /// Creating it fails if the pipe exists already.
+    First,
+    Further,
+}
+
+fn create_instance(name: &Path, instance: Instance) -> io::Result<NamedPipeServer> {
     let private = Descriptor::private()?;
     let mut options = ServerOptions::new();
     let mut attributes = private.attributes();
     options
-        .first_pipe_instance(is_first)
+        .first_pipe_instance(instance == Instance::First)
         .reject_remote_clients(true);
     // SAFETY: the attributes and their descriptor outlive the call.
     unsafe { options.create_with_security_attributes_raw(name, (&raw mut attributes).cast()) }

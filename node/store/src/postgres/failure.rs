@@ -16,9 +16,9 @@ impl From<Fault> for Failure {
 }
 
 impl From<BadUrl> for Failure {
-    fn from(BadUrl(fault): BadUrl) -> Self {
+    fn from(fault: BadUrl) -> Self {
         NodeRefusal::DatabaseBadUrl {
-            fault: fault.to_owned(),
+            fault: fault.as_str().to_owned(),
         }
         .into()
     }

@@ -44,9 +44,28 @@ const DEFAULT_HOST: &str = if cfg!(unix) {
 };
 const DEFAULT_PORT: u16 = 5_432;
 
-/// Which part of a URL is wrong: `shape`, `options`, `sslmode` or `roots`.
+/// Which part of a URL is wrong.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct BadUrl(pub &'static str);
+pub enum BadUrl {
+    Shape,
+    Options,
+    SslMode,
+    /// The root certificates.
+    Roots,
+}
+
+impl BadUrl {
+    /// The word by which the catalogues select its message.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Shape => "shape",
+            Self::Options => "options",
+            Self::SslMode => "sslmode",
+            Self::Roots => "roots",
+        }
+    }
+}
 
 /// A database, and how to reach it.
 #[derive(Clone)]
@@ -79,19 +98,19 @@ impl SplitUrl {
         let mut others = Vec::new();
         let pairs = query.trim_start_matches('?').split('&');
         for pair in pairs.filter(|pair| !pair.is_empty()) {
-            let (key, value) = pair.split_once('=').ok_or(BadUrl("options"))?;
+            let (key, value) = pair.split_once('=').ok_or(BadUrl::Options)?;
             match percent_decode(key).as_deref() {
-                Some("sslmode") => ssl_mode = Some(percent_decode(value).ok_or(BadUrl("sslmode"))?),
+                Some("sslmode") => ssl_mode = Some(percent_decode(value).ok_or(BadUrl::SslMode)?),
                 Some("sslrootcert") => {
-                    root_file = Some(percent_decode(value).ok_or(BadUrl("roots"))?)
+                    root_file = Some(percent_decode(value).ok_or(BadUrl::Roots)?)
                 }
                 _ => others.push(pair),
             }
         }
 
-        base.parse::<Config>().map_err(|_| BadUrl("shape"))?;
+        base.parse::<Config>().map_err(|_| BadUrl::Shape)?;
         let rest = Zeroizing::new(format!("{base}?{}", others.join("&")));
-        let config = rest.parse().map_err(|_| BadUrl("options"))?;
+        let config = rest.parse().map_err(|_| BadUrl::Options)?;
         Ok(Self {
             config,
             ssl_mode,
@@ -107,7 +126,7 @@ impl DatabaseTarget {
         let url = url.0.trim();
         let has_scheme = url.starts_with("postgresql://") || url.starts_with("postgres://");
         if !has_scheme || url.len() > URL_MAX_BYTES || url.contains(char::is_control) {
-            return Err(BadUrl("shape"));
+            return Err(BadUrl::Shape);
         }
 
         let SplitUrl {
@@ -129,14 +148,14 @@ impl DatabaseTarget {
             None => checks_name,
         };
         if !are_roots_usable {
-            return Err(BadUrl("roots"));
+            return Err(BadUrl::Roots);
         }
 
         let is_encrypted = match ssl_mode.as_deref() {
             Some("disable") => false,
             None | Some("allow" | "prefer") => insists_on_tls || !is_local(&config),
             Some("require" | "verify-ca" | "verify-full") => true,
-            Some(_) => return Err(BadUrl("sslmode")),
+            Some(_) => return Err(BadUrl::SslMode),
         };
         // PostgreSQL has no TLS on a Unix socket, and libpq ignores `sslmode` there.
         if is_encrypted && !uses_only_sockets(&config) {

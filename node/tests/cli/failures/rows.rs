@@ -988,7 +988,7 @@ pub fn refused_rows() -> Vec<Row> {
             1,
             "failed",
             "Allod is stopping.",
-            "allod run",
+            "allod start",
         ),
     ]
 }
